@@ -135,6 +135,8 @@
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <!-- Avro's parser returns Jackson 2 trees, and Iceberg, Log4j's YAML and Apache Kafka's plug-ins need that version too. The schema, HTTP and
+         command modules run beside them and exchange trees, so Jackson 3 would be a second JSON library in each process. -->
     <jackson.version>2.23.1</jackson.version>
 
     <!-- The options of a module's test JVMs, under Surefire, Failsafe and ./test. -->

@@ -6,7 +6,7 @@
   <name>Odradek :: wire-generator</name>
   <dependencies>
     <!-- Reads the message specifications: JSON with comments. Build time only. -->
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.3.0</version></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
 </project>

@@ -1,13 +1,17 @@
 package io.odradek.it.released;
 
 import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.oracle.TopicReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,22 +26,26 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lists all user data and settings of a cluster, as clients see them, in human-readable lines. For a compacted topic it
  * lists only the latest value of each key, because older values may be removed at any time.
  */
-final class Inventory {
+public final class Inventory {
     private static final Set<ConfigEntry.ConfigSource> SET = Set.of(
             ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG,
             ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG,
@@ -67,23 +75,55 @@ final class Inventory {
         return inventory.lines;
     }
 
-    private void settings() throws Exception {
+    /** What an import or export must keep. Apache Kafka 2.8 can list it too. */
+    public static List<String> transferred(ProcessCluster cluster, boolean withUsers) throws Exception {
+        var inventory = new Inventory(cluster);
+        inventory.clusterId();
+        inventory.access(withUsers);
+        for (GroupListing group : inventory.admin.listGroups().all().get()) {
+            inventory
+                    .offsets(group.groupId())
+                    .forEach((at, offset) -> inventory.lines.add(group.groupId() + " " + at + " " + offset));
+        }
+        List<TopicPartition> partitions = new ArrayList<>();
+        for (TopicDescription topic : allTopics(inventory.admin)) {
+            inventory.placement(topic);
+            if (!topic.isInternal()) {
+                topic.partitions()
+                        .forEach(partition -> partitions.add(new TopicPartition(topic.name(), partition.partition())));
+            }
+        }
+        inventory.lines.addAll(committed(cluster, partitions));
+        return inventory.lines;
+    }
+
+    private void clusterId() throws Exception {
         lines.add("cluster " + admin.describeCluster().clusterId().get());
+    }
+
+    private void settings() throws Exception {
+        clusterId();
         configs(new ConfigResource(ConfigResource.Type.BROKER, ""));
         // Only running brokers can be queried.
         for (Node broker : sorted(admin.describeCluster().nodes().get())) {
             configs(new ConfigResource(ConfigResource.Type.BROKER, broker.idString()));
         }
+        access(true);
+    }
+
+    private void access(boolean withUsers) throws Exception {
         var found = new TreeSet<String>();
         admin.describeClientQuotas(ClientQuotaFilter.all())
                 .entities()
                 .get()
                 .forEach((entity, quotas) ->
                         found.add("quota of %s: %s".formatted(new TreeMap<>(entity.entries()), new TreeMap<>(quotas))));
-        admin.describeUserScramCredentials()
-                .all()
-                .get()
-                .forEach((user, described) -> found.add("user " + user + ": " + described.credentialInfos()));
+        if (withUsers) {
+            admin.describeUserScramCredentials()
+                    .all()
+                    .get()
+                    .forEach((user, described) -> found.add("user " + user + ": " + described.credentialInfos()));
+        }
         admin.describeAcls(AclBindingFilter.ANY).values().get().forEach(acl -> found.add("acl " + acl));
         lines.addAll(found);
     }
@@ -122,10 +162,7 @@ final class Inventory {
             if (group.getValue().equals(GroupType.STREAMS.toString())) {
                 topology(group.getKey());
             }
-            var offsets = admin.listConsumerGroupOffsets(group.getKey())
-                    .partitionsToOffsetAndMetadata()
-                    .get();
-            offsets.entrySet().stream()
+            offsets(group.getKey()).entrySet().stream()
                     .map(e -> "offset of %s in %s: %d %s"
                             .formatted(
                                     group.getKey(),
@@ -136,6 +173,12 @@ final class Inventory {
                     .sorted()
                     .forEach(lines::add);
         }
+    }
+
+    private Map<TopicPartition, OffsetAndMetadata> offsets(String group) throws Exception {
+        return admin.listConsumerGroupOffsets(group)
+                .partitionsToOffsetAndMetadata()
+                .get();
     }
 
     private void shareGroup(String group) throws Exception {
@@ -168,21 +211,23 @@ final class Inventory {
                 .forEach(lines::add);
     }
 
+    private void placement(TopicDescription topic) {
+        lines.add("topic %s: id %s, replicas %s"
+                .formatted(
+                        topic.name(),
+                        topic.topicId(),
+                        topic.partitions().stream()
+                                .map(p -> p.replicas().stream().map(n -> n.id()).toList())
+                                .toList()));
+    }
+
     private void topics() throws Exception {
         Set<String> names = new TreeSet<>(admin.listTopics().names().get());
         Map<String, TopicDescription> topics =
                 admin.describeTopics(names).allTopicNames().get();
         for (String name : names) {
             TopicDescription topic = requireNonNull(topics.get(name));
-            lines.add("topic %s: id %s, replicas %s"
-                    .formatted(
-                            name,
-                            topic.topicId(),
-                            topic.partitions().stream()
-                                    .map(p -> p.replicas().stream()
-                                            .map(n -> n.id())
-                                            .toList())
-                                    .toList()));
+            placement(topic);
             configs(new ConfigResource(ConfigResource.Type.TOPIC, name));
             boolean compacted = lines.contains("setting of topic " + name + ": cleanup.policy=compact");
             var read = TopicReader.readAll(
@@ -246,5 +291,59 @@ final class Inventory {
             return "%d bytes with CRC %08x".formatted(bytes.length, sum.getValue());
         }
         return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    public static Collection<TopicDescription> allTopics(Admin admin) throws Exception {
+        return admin.describeTopics(admin.listTopics(new ListTopicsOptions().listInternal(true))
+                        .names()
+                        .get())
+                .allTopicNames()
+                .get()
+                .values();
+    }
+
+    /** Returns the committed records; for a compacted topic, the last record of each key. */
+    public static Collection<String> committed(ProcessCluster cluster, List<TopicPartition> partitions) {
+        Map<String, String> records = new HashMap<>();
+        try (var consumer = new KafkaConsumer<>(
+                cluster.client(Map.of("isolation.level", "read_committed", "max.poll.records", "1000000")),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.assign(partitions);
+            consumer.seekToBeginning(partitions);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            Await.until("all records are consumed", Duration.ofMinutes(2), () -> {
+                for (var record : consumer.poll(Duration.ofMillis(200))) {
+                    String at = record.topic() + "-" + record.partition();
+                    boolean compacted = at.startsWith("compacted") || at.startsWith("_schemas");
+                    records.put(
+                            at + " " + (compacted ? record.key() : record.offset()),
+                            "%s@%d %d %s=%s %s"
+                                    .formatted(
+                                            at,
+                                            record.offset(),
+                                            record.timestamp(),
+                                            record.key(),
+                                            record.value(),
+                                            List.of(record.headers().toArray())));
+                }
+                return ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
+            });
+        }
+        return records.values();
+    }
+
+    /** Reports only the lines that differ. */
+    public static void assertSame(List<String> expected, List<String> found) {
+        Map<String, Integer> surplus = new TreeMap<>();
+        expected.forEach(line -> surplus.merge(line, -1, Integer::sum));
+        found.forEach(line -> surplus.merge(line, 1, Integer::sum));
+        assertEquals(
+                List.of(),
+                surplus.entrySet().stream()
+                        .filter(line -> line.getValue() != 0)
+                        .map(line -> (line.getValue() < 0 ? "missing: " : "nobody wrote: ") + line.getKey())
+                        .limit(50)
+                        .toList());
     }
 }

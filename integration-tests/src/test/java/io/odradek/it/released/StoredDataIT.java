@@ -68,7 +68,7 @@ final class StoredDataIT {
     void dataOfAReleaseOpensWholeAndIsWrittenOn(StoredData data) throws Exception {
         try (var cluster = data.unpacked("opened-" + data, Distribution.underTest())) {
             startAll(cluster);
-            assertSame(data.contents(), Inventory.of(cluster));
+            Inventory.assertSame(data.contents(), Inventory.of(cluster));
             Repeat.isNoticed(cluster);
 
             Await.until(
@@ -80,12 +80,12 @@ final class StoredDataIT {
                                     || state == TransactionState.COMPLETE_COMMIT));
             List<String> whole = new ArrayList<>(data.contents());
             whole.addAll(writeOn(cluster));
-            assertSame(whole, Inventory.of(cluster));
+            Inventory.assertSame(whole, Inventory.of(cluster));
             cluster.node(1).kill();
             cluster.node(2).stop(SOON);
             cluster.node(3).stop(SOON);
             startAll(cluster);
-            assertSame(whole, Inventory.of(cluster));
+            Inventory.assertSame(whole, Inventory.of(cluster));
             Repeat.isNoticed(cluster);
             if (!data.isRelease1()) {
                 onlyUnfinishedTasksAreDelivered(cluster);
@@ -128,7 +128,7 @@ final class StoredDataIT {
                     .ok();
             node.start();
             cluster.awaitWhole();
-            assertSame(backedUp(data.contents()), backedUp(Inventory.of(cluster)));
+            Inventory.assertSame(backedUp(data.contents()), backedUp(Inventory.of(cluster)));
         }
     }
 
@@ -197,15 +197,5 @@ final class StoredDataIT {
             }
         }
         return lines;
-    }
-
-    /** Reports only the lines that differ. */
-    static void assertSame(List<String> expected, List<String> found) {
-        var missing = new ArrayList<>(expected);
-        found.forEach(missing::remove);
-        var more = new ArrayList<>(found);
-        expected.forEach(more::remove);
-        assertEquals(List.of(), missing, () -> "these are missing; found instead: " + more);
-        assertEquals(List.of(), more, "nobody wrote these");
     }
 }

@@ -131,7 +131,7 @@ final class UpgradeIT {
         node.install(Distribution.underTest());
         node.start();
         cluster.awaitWhole();
-        StoredDataIT.assertSame(expected, Inventory.of(cluster));
+        Inventory.assertSame(expected, Inventory.of(cluster));
     }
 
     /** CI builds only the previous release. */
@@ -160,7 +160,7 @@ final class UpgradeIT {
         expected.addAll(JournaledRecords.writeAndKill(cluster));
         cluster.nodes().forEach(node -> node.install(old));
         StoredDataIT.startAll(cluster);
-        StoredDataIT.assertSame(expected, Inventory.of(cluster));
+        Inventory.assertSame(expected, Inventory.of(cluster));
         Repeat.isNoticed(cluster);
     }
 

@@ -8,6 +8,7 @@ import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.MigrationDataSet;
+import io.odradek.it.released.Inventory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,10 +57,10 @@ final class EarlierImportIT {
                 var back = TransferSteps.apache(withController(TransferSteps.spec("zookeeper-back", 3)))) {
             String zooKeeper = kafka.withZooKeeper();
             kafka.start();
-            ClusterContents.addAccess(old.admin(), true);
+            TransferSteps.addAccess(old.admin(), true);
             writeAllFormats(old);
             MigrationDataSet.SMALL.populate(old);
-            ClusterContents before = ClusterContents.of(old, true);
+            List<String> before = Inventory.transferred(old, true);
             String configs = "kafka.admin.ConfigCommand";
             Path described = Files.writeString(
                     ours.node(1).config().dir().resolveSibling("described.txt"),
@@ -96,20 +97,20 @@ final class EarlierImportIT {
             TransferSteps.transfer("import", old, ours, "--described", described.toString());
             addScramListener(ours.node(1), scramPort);
             TransferSteps.start(ours);
-            before.assertSameIn(ours, true);
+            Inventory.assertSame(before, Inventory.transferred(ours, true));
             logIn(scramPort);
             assertEquals(files, TransferSteps.files(old));
             kafka.start();
             TransferSteps.verify(old, ours, "--ignore-setting", "segment.bytes");
             kafka.stop();
             ImportIT.writeMore(ours, MigrationDataSet.SMALL);
-            ClusterContents later = ClusterContents.of(ours, true);
+            List<String> later = Inventory.transferred(ours, true);
             ours.nodes().reversed().forEach(node -> node.stop(TransferSteps.TIMEOUT));
 
             TransferSteps.transfer("export", ours, back);
             addScramListener(back.node(1), scramPort);
             TransferSteps.start(back);
-            later.assertSameIn(back, true);
+            Inventory.assertSame(later, Inventory.transferred(back, true));
             logIn(scramPort);
         }
     }
@@ -129,15 +130,15 @@ final class EarlierImportIT {
                             "-c",
                             node.config().file().toString()));
             kafka.start();
-            ClusterContents.addAccess(old.admin(), scram);
+            TransferSteps.addAccess(old.admin(), scram);
             old.createTopic("deleted", 2, 2, Map.of("retention.ms", "1"));
             old.admin().deleteTopics(List.of("deleted")).all().get();
             MigrationDataSet.SMALL.populate(old);
-            ClusterContents before = ClusterContents.of(old, scram);
+            List<String> before = Inventory.transferred(old, scram);
             kafka.stop();
             TransferSteps.transfer("import", old, ours);
             TransferSteps.start(ours);
-            before.assertSameIn(ours, scram);
+            Inventory.assertSame(before, Inventory.transferred(ours, scram));
             ImportIT.writeMore(ours, MigrationDataSet.SMALL);
         }
     }
@@ -193,7 +194,7 @@ final class EarlierImportIT {
                 }
             }
         }
-        Collection<String> rising = ClusterContents.records(cluster, List.of(new TopicPartition("formats-rising", 0)));
+        Collection<String> rising = Inventory.committed(cluster, List.of(new TopicPartition("formats-rising", 0)));
         assertEquals(1500, rising.size());
         assertTrue(rising.stream().filter(line -> line.contains(" -1 ")).count() >= 500, "format 0 has no timestamps");
     }

@@ -14,6 +14,7 @@ import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.ApacheKafka;
 import io.odradek.it.migrate.MigrationDataSet;
+import io.odradek.it.released.Inventory;
 import io.odradek.it.schemas.RegisteredSchemas;
 import io.odradek.log.io.NioDisk;
 import java.nio.file.Files;
@@ -46,10 +47,10 @@ final class ImportIT {
                 var between = TransferSteps.odradek(TransferSteps.spec("round-between", 1));
                 var last = TransferSteps.odradek(
                         TransferSteps.spec("round-last", 1).with(ClusterSpec.Quorum.INITIAL))) {
-            ClusterContents.addAccess(first.admin(), true);
+            TransferSteps.addAccess(first.admin(), true);
             MigrationDataSet.SMALL.populate(first);
             RegisteredSchemas.populate(first);
-            ClusterContents before = ClusterContents.of(first, true);
+            List<String> before = Inventory.transferred(first, true);
             assertTrue(TransferSteps.step("export", first, between.node(1), "--survey")
                     .err()
                     .contains("is in use"));
@@ -58,7 +59,7 @@ final class ImportIT {
             TransferSteps.transfer("export", first, between);
             TransferSteps.transfer("import", between, last);
             TransferSteps.start(last);
-            before.assertSameIn(last, true);
+            Inventory.assertSame(before, Inventory.transferred(last, true));
             assertFalse(RegisteredSchemas.isValidated(last), "Apache Kafka has no such config");
             RegisteredSchemas.enableValidation(last);
             RegisteredSchemas.assertKept(last);
@@ -71,14 +72,14 @@ final class ImportIT {
     void aNodeOfApacheKafkaIsImportedAndClientsContinue() throws Exception {
         try (var apache = ApacheKafka.start(TransferSteps.spec("single-apache", 1));
                 var ours = TransferSteps.odradek(TransferSteps.spec("single-ours", 1))) {
-            ClusterContents.addAccess(apache.admin(), true);
+            TransferSteps.addAccess(apache.admin(), true);
             MigrationDataSet.SMALL.populate(apache);
-            ClusterContents before = ClusterContents.of(apache, true);
+            List<String> before = Inventory.transferred(apache, true);
             TransferSteps.stop(apache);
             var files = TransferSteps.files(apache);
             TransferSteps.transfer("import", apache, ours);
             TransferSteps.start(ours);
-            before.assertSameIn(ours, true);
+            Inventory.assertSame(before, Inventory.transferred(ours, true));
             writeMore(ours, MigrationDataSet.SMALL);
             assertEquals(files, TransferSteps.files(apache));
         }
@@ -92,13 +93,13 @@ final class ImportIT {
                 var ours = TransferSteps.odradek(TransferSteps.spec("import-ours", 3));
                 var back = TransferSteps.apache(
                         TransferSteps.spec("import-back", 3).with(ClusterSpec.Quorum.INITIAL))) {
-            ClusterContents.addAccess(apache.admin(), true);
+            TransferSteps.addAccess(apache.admin(), true);
             MigrationDataSet.FULL.populate(apache);
             apache.admin()
                     .deleteRecords(Map.of(new TopicPartition("plain-0", 0), RecordsToDelete.beforeOffset(7)))
                     .all()
                     .get();
-            ClusterContents before = ClusterContents.of(apache, true);
+            List<String> before = Inventory.transferred(apache, true);
             TransferSteps.stop(apache);
             var files = TransferSteps.files(apache);
 
@@ -108,7 +109,7 @@ final class ImportIT {
             killWhileImporting(apache, ours.node(1));
             TransferSteps.transfer("import", apache, ours);
             TransferSteps.start(ours);
-            before.assertSameIn(ours, true);
+            Inventory.assertSame(before, Inventory.transferred(ours, true));
             assertEquals(files, TransferSteps.files(apache));
             TransferSteps.start(apache);
             TransferSteps.verify(apache, ours);
@@ -116,7 +117,7 @@ final class ImportIT {
 
             files = TransferSteps.files(apache);
             writeMore(ours, MigrationDataSet.FULL);
-            ClusterContents later = ClusterContents.of(ours, true);
+            List<String> later = Inventory.transferred(ours, true);
             assertEquals(files, TransferSteps.files(apache));
             ours.nodes()
                     .forEach(node -> TransferSteps.step("import", apache, node, "--commit")
@@ -126,7 +127,7 @@ final class ImportIT {
             files = TransferSteps.files(ours);
             TransferSteps.transfer("export", ours, back);
             TransferSteps.start(back);
-            later.assertSameIn(back, true);
+            Inventory.assertSame(later, Inventory.transferred(back, true));
             assertEquals(files, TransferSteps.files(ours));
             TransferSteps.start(ours);
             TransferSteps.verify(ours, back);
@@ -171,7 +172,7 @@ final class ImportIT {
                     RecordMetadata at = sent.get(n).get();
                     acknowledged.add("busy-%d@%d %d=v []".formatted(at.partition(), n / 3, n));
                 }
-                var read = ClusterContents.records(
+                var read = Inventory.committed(
                         ours,
                         IntStream.range(0, 3)
                                 .mapToObj(p -> new TopicPartition("busy", p))
@@ -184,7 +185,7 @@ final class ImportIT {
                 Await.until(
                         "the transaction's records are all visible",
                         TransferSteps.TIMEOUT,
-                        () -> ClusterContents.records(ours, List.of(new TopicPartition("open", 0)))
+                        () -> Inventory.committed(ours, List.of(new TopicPartition("open", 0)))
                                         .size()
                                 == 2);
                 assertEquals(files, TransferSteps.files(apache));
@@ -192,11 +193,11 @@ final class ImportIT {
                 open.close(Duration.ZERO);
                 busy.close(Duration.ZERO);
             }
-            ClusterContents later = ClusterContents.of(ours, false);
+            List<String> later = Inventory.transferred(ours, false);
             ours.killAll();
             TransferSteps.transfer("export", ours, back);
             TransferSteps.start(back);
-            later.assertSameIn(back, false);
+            Inventory.assertSame(later, Inventory.transferred(back, false));
         }
     }
 
@@ -247,7 +248,7 @@ final class ImportIT {
         Await.until(
                 "the new records are there",
                 TransferSteps.TIMEOUT,
-                () -> ClusterContents.records(cluster, firsts).stream()
+                () -> Inventory.committed(cluster, firsts).stream()
                                 .filter(line -> line.contains(key))
                                 .count()
                         == 2L * firsts.size());

@@ -9,17 +9,32 @@ import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.ApacheKafka;
+import io.odradek.it.released.Inventory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Runs the steps of docs/operate/import.md through the shipped scripts. */
 public final class TransferSteps {
@@ -95,7 +110,7 @@ public final class TransferSteps {
                 TIMEOUT,
                 () -> cluster.admin().describeCluster().nodes().get().size()
                                 == cluster.brokers().size()
-                        && ClusterContents.topics(cluster.admin()).stream()
+                        && Inventory.allTopics(cluster.admin()).stream()
                                 .flatMap(topic -> topic.partitions().stream())
                                 .allMatch(partition -> partition.leader() != null
                                         && partition.isr().size()
@@ -153,6 +168,41 @@ public final class TransferSteps {
                     Files.delete(path);
                 }
             }
+        }
+    }
+
+    /** Adds ACLs, quotas and, optionally, a SCRAM user. */
+    static void addAccess(Admin admin, boolean scram) throws Exception {
+        admin.createAcls(List.of(
+                        new AclBinding(
+                                new ResourcePattern(ResourceType.TOPIC, "plain", PatternType.PREFIXED),
+                                new AccessControlEntry(
+                                        "User:CN=anna, O=shop",
+                                        "*",
+                                        AclOperation.DESCRIBE_CONFIGS,
+                                        AclPermissionType.ALLOW)),
+                        new AclBinding(
+                                new ResourcePattern(ResourceType.TRANSACTIONAL_ID, "*", PatternType.LITERAL),
+                                new AccessControlEntry(
+                                        "User:bert", "127.0.0.1", AclOperation.WRITE, AclPermissionType.DENY))))
+                .all()
+                .get();
+        var rate = List.of(
+                new ClientQuotaAlteration.Op("producer_byte_rate", 5e8),
+                new ClientQuotaAlteration.Op("consumer_byte_rate", 6e8));
+        admin.alterClientQuotas(Stream.of(
+                                Map.of("user", "anna"),
+                                Map.of("user", "CN=bert, O=shop", "client-id", "till"),
+                                Collections.<String, String>singletonMap("client-id", null))
+                        .map(entity -> new ClientQuotaAlteration(new ClientQuotaEntity(entity), rate))
+                        .toList())
+                .all()
+                .get();
+        if (scram) {
+            admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                            "anna", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 5000), "secret")))
+                    .all()
+                    .get();
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.odradek.wire.generator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,6 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Generates the protocol classes. Arguments: {@code <current kafka-clients.jar> <legacy kafka-clients.jar>
@@ -36,7 +36,7 @@ final class Main {
     private static void addOwnApis(Map<String, MessageSpec> specs) throws IOException {
         try (InputStream in = Main.class.getResourceAsStream("/own-apis.json")) {
             for (JsonNode json : SpecJar.JSON.readTree(in)) {
-                String name = json.get("name").asText();
+                String name = json.get("name").asString();
                 json.findParents("type").forEach(field -> addVersions((ObjectNode) field));
                 ((ObjectNode) json)
                         .put("type", name.endsWith("Request") ? "request" : "response")
@@ -47,7 +47,7 @@ final class Main {
     }
 
     private static void addVersions(ObjectNode field) {
-        field.put("versions", field.path("versions").asText("0+"));
+        field.put("versions", field.path("versions").asString("0+"));
     }
 
     /** Prefixes the names, because our own metadata log has a TopicRecord too. */

@@ -1,8 +1,5 @@
 package io.odradek.wire.generator;
 
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -10,6 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the message specifications, JSON with comments, from a Kafka jar. */
 final class SpecJar {
@@ -34,7 +34,7 @@ final class SpecJar {
                 }
                 try (InputStream in = zip.getInputStream(entry)) {
                     JsonNode spec = JSON.readTree(in);
-                    specs.put(spec.get("name").asText(), spec);
+                    specs.put(spec.get("name").asString(), spec);
                 }
             }
         }

@@ -1,6 +1,5 @@
 package io.odradek.wire.generator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Parses one message's JSON specification into a {@link MessageSpec}, restricted to some of its versions. */
 final class SpecParser {
@@ -22,28 +22,28 @@ final class SpecParser {
     }
 
     static VersionSet validVersions(JsonNode json) {
-        return VersionSet.parse(json.get("validVersions").asText());
+        return VersionSet.parse(json.get("validVersions").asString());
     }
 
     /** Parses only the versions in {@code limit}. */
     static MessageSpec parse(JsonNode json, VersionSet limit) {
         VersionSet wanted = validVersions(json).and(limit);
         VersionSet flexible =
-                VersionSet.parse(json.get("flexibleVersions").asText()).and(wanted);
-        String name = json.get("name").asText();
+                VersionSet.parse(json.get("flexibleVersions").asString()).and(wanted);
+        String name = json.get("name").asString();
         SpecParser parser = new SpecParser(wanted, flexible);
         // Reserves the first position in the map; its fields are known only at the end.
         parser.structs.put(name, new StructSpec(name, List.of(), wanted));
         parser.struct(name, json.path("fields"));
         for (JsonNode common : json.path("commonStructs")) {
-            parser.struct(common.get("name").asText(), common.get("fields"));
+            parser.struct(common.get("name").asString(), common.get("fields"));
         }
         Set<String> listeners = new LinkedHashSet<>();
-        json.path("listeners").forEach(l -> listeners.add(l.asText()));
+        json.path("listeners").forEach(l -> listeners.add(l.asString()));
         return new MessageSpec(
                 name,
                 MessageSpec.Kind.valueOf(
-                        json.get("type").asText().toUpperCase(Locale.ROOT).replace('-', '_')),
+                        json.get("type").asString().toUpperCase(Locale.ROOT).replace('-', '_')),
                 json.path("apiKey").asInt(-1),
                 wanted,
                 flexible,
@@ -69,12 +69,12 @@ final class SpecParser {
     }
 
     FieldSpec field(JsonNode json) {
-        FieldType type = FieldType.parse(json.get("type").asText());
+        FieldType type = FieldType.parse(json.get("type").asString());
         // A tagged field may omit its versions, which default to its tagged versions.
-        String tagged = json.path("taggedVersions").asText("none");
+        String tagged = json.path("taggedVersions").asString("none");
         VersionSet present = versions(json, "versions", tagged).and(wanted);
         return new FieldSpec(
-                capitalized(json.get("name").asText()),
+                capitalized(json.get("name").asString()),
                 type,
                 present,
                 versions(json, "nullableVersions", "none").and(present),
@@ -96,11 +96,11 @@ final class SpecParser {
     }
 
     private static VersionSet versions(JsonNode json, String key, String fallback) {
-        return VersionSet.parse(json.path(key).asText(fallback));
+        return VersionSet.parse(json.path(key).asString(fallback));
     }
 
     private static @Nullable String defaultText(JsonNode json, FieldType type) {
-        String text = json.path("default").asText("");
+        String text = json.path("default").asString("");
         // Record data has no empty value, so its default is always null.
         return text.equals("null") || type == FieldType.Scalar.RECORDS ? null : text;
     }

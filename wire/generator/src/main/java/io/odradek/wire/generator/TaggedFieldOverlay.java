@@ -1,12 +1,12 @@
 package io.odradek.wire.generator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Adds Odradek's own tagged fields to a message from the resource {@code overlay/<Message>.json}, which lists fields by

@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 final class SpecMergerTest {
     @Test
@@ -58,10 +57,6 @@ final class SpecMergerTest {
     private static JsonNode spec(String versions, String... fields) {
         String json = "{'type': 'data', 'name': 'M', 'validVersions': '%s', 'flexibleVersions': 'none', 'fields': [%s]}"
                 .formatted(versions, String.join(",", fields));
-        try {
-            return SpecJar.JSON.readTree(json.replace('\'', '"'));
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(e);
-        }
+        return SpecJar.JSON.readTree(json.replace('\'', '"'));
     }
 }
