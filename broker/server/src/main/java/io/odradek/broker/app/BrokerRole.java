@@ -83,7 +83,7 @@ import org.slf4j.LoggerFactory;
  * The broker role of this process. Wires {@link BrokerCore} to its listeners, threads, security settings and controller
  * transport.
  */
-final class BrokerRole implements AutoCloseable {
+final class BrokerRole {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerRole.class);
 
     /** Maximum number of in-flight requests per connection. */
@@ -264,16 +264,6 @@ final class BrokerRole implements AutoCloseable {
         var _ = core.unfenced().thenRun(() -> core.configConcerns().forEach(concern -> LOG.warn(concern.warning())));
     }
 
-    /** Opens the HTTP listeners while the broker registers. If that fails, the broker is closed. */
-    void openSchemaListeners() throws StartupException {
-        try {
-            schemaListeners.open();
-        } catch (StartupException | RuntimeException e) {
-            close();
-            throw e;
-        }
-    }
-
     private static QuotaTrackers quotaTrackers(BrokerConfig config) {
         return new QuotaTrackers(
                 config.get(QuotaKeys.WINDOWS), TimeUnit.SECONDS.toNanos(config.get(QuotaKeys.WINDOW_SECONDS)));
@@ -447,7 +437,10 @@ final class BrokerRole implements AutoCloseable {
     }
 
     /** Closes the HTTP listeners and moves partition leadership away, as the first steps of a clean shutdown. */
-    void controlledShutdown() {
+    void handOver(boolean clean) {
+        if (!clean) {
+            return;
+        }
         // The proxy's clients may need this broker to send their last records and leave their groups.
         await(schemas.closeListeners(), CLOSE_HTTP_TIMEOUT_MS, "Closing the HTTP listeners");
         if (config.get(NodeKeys.CONTROLLED_SHUTDOWN)) {
@@ -458,24 +451,22 @@ final class BrokerRole implements AutoCloseable {
         }
     }
 
-    /** Stops accepting connections, then closes the logs. */
-    @Override
-    public void close() {
+    /** Closes the logs. A clean stop serves its connections meanwhile; an abort closes them first, and flushes nothing. */
+    void stop(boolean clean) {
         schemaListeners.stopReloadingCertificates();
-        port.stopAccepting();
+        if (clean) {
+            port.stopAccepting();
+        } else {
+            port.close();
+            transport.close();
+        }
         await(
-                CompletableFuture.allOf(schemas.close(), core.close(), metadataCopy.close()),
+                CompletableFuture.allOf(
+                        schemas.close(),
+                        core.close(clean),
+                        clean ? metadataCopy.close() : CompletableFuture.completedFuture(null)),
                 CLOSE_LOGS_TIMEOUT_MS,
                 "Closing the logs");
-        stopThreads();
-    }
-
-    /** Closes the connections first, and then the logs without flushing them. */
-    void abort() {
-        schemaListeners.stopReloadingCertificates();
-        port.close();
-        transport.close();
-        await(CompletableFuture.allOf(schemas.close(), core.close(false)), CLOSE_LOGS_TIMEOUT_MS, "Closing the logs");
         stopThreads();
     }
 

@@ -1,5 +1,6 @@
 package io.odradek.broker.app;
 
+import io.odradek.broker.app.ShutdownOrder.Stage;
 import io.odradek.broker.app.hosted.HostedTools;
 import io.odradek.broker.app.logging.DeferredLog4jProvider;
 import io.odradek.broker.app.security.NodeTls;
@@ -35,47 +36,20 @@ public final class Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
     private final NodeTopology plan;
-    private final NodeDirectories nodeDirectories;
-    private final NodeTls nodeTls;
+    private final ShutdownOrder shutdown;
     private final @Nullable ControllerNode controller;
     private final @Nullable BrokerRole broker;
-    private final @Nullable ObjectStore objectStore;
-    private final StateChangeLog stateChanges;
-    private final HistoryService history;
-    private final EventLoopWatchdog loopWatchdog;
-    private final Thread certificateReloader;
-    private final VoterStatusClient voters;
-    private final List<Runnable> stopTools = new ArrayList<>();
     private @Nullable MonitoringServer monitoring;
 
     private Node(
             NodeTopology plan,
-            NodeDirectories nodeDirectories,
-            NodeTls nodeTls,
-            VoterStatusClient voters,
-            StateChangeLog stateChanges,
-            HistoryService history,
+            ShutdownOrder shutdown,
             @Nullable ControllerNode controller,
-            @Nullable BrokerRole broker,
-            @Nullable ObjectStore objectStore) {
+            @Nullable BrokerRole broker) {
         this.plan = plan;
-        this.nodeDirectories = nodeDirectories;
-        this.nodeTls = nodeTls;
+        this.shutdown = shutdown;
         this.controller = controller;
         this.broker = broker;
-        this.objectStore = objectStore;
-        this.voters = voters;
-        this.stateChanges = stateChanges;
-        this.history = history;
-        List<Turn> heartbeats = new ArrayList<>();
-        if (controller != null) {
-            heartbeats.add(controller.iteration());
-        }
-        if (broker != null) {
-            heartbeats.addAll(broker.loopHeartbeats());
-        }
-        loopWatchdog = new EventLoopWatchdog(heartbeats);
-        certificateReloader = nodeTls.startReloader();
     }
 
     /**
@@ -98,82 +72,101 @@ public final class Node implements AutoCloseable {
     public static Node start(
             BrokerConfig config, Path configFile, Consumer<Throwable> fatal, @Nullable Embedding embedding)
             throws StartupException {
+        var shutdown = new ShutdownOrder();
+        try {
+            return open(config, configFile, fatal, embedding, shutdown);
+        } catch (StartupException | RuntimeException e) {
+            shutdown.run(true);
+            throw e;
+        }
+    }
+
+    private static Node open(
+            BrokerConfig config,
+            Path configFile,
+            Consumer<Throwable> fatal,
+            @Nullable Embedding embedding,
+            ShutdownOrder shutdown)
+            throws StartupException {
         NodeTopology plan = NodeTopology.of(config);
         var initialTopics = new InitialTopics(config.get(OperationKeys.INITIAL_TOPICS));
         @Nullable ObjectStore objectStore = ObjectStoreSetup.open(config, plan);
+        if (objectStore != null) {
+            shutdown.add(Stage.SERVICES, objectStore::close);
+        }
         Disk disk = embedding == null
                 ? DiskFactory.open(plan.logDirs())
                 : LogDirCase.caseSensitive(embedding.disk(), plan.logDirs());
-        NodeDirectories nodeDirectories = NodeDirectories.open(disk, plan, configFile);
+        NodeDirectories directories = NodeDirectories.open(disk, plan, configFile);
+        shutdown.add(Stage.LOCKS, directories::close);
         if (embedding == null) {
-            nodeDirectories.restrictAccess(disk, plan);
-            NativeLibraries.prepare(nodeDirectories.ids().keySet());
+            directories.restrictAccess(disk, plan);
+            NativeLibraries.prepare(directories.ids().keySet());
         }
-        HistoryService history = new HistoryService(config, plan, nodeDirectories.clusterId(), disk);
+        HistoryService history = new HistoryService(config, plan, directories.clusterId(), disk);
         StateChangeLog stateChanges = startStateChangeLog(history);
+        shutdown.add(Stage.REPORTING, stateChanges::close);
+        shutdown.add(Stage.REPORTING, history::close);
+        QuorumBootstrap quorum = QuorumBootstrap.of(disk, plan);
+        NodeTls tls = NodeTls.open(config, plan, disk);
+        shutdown.add(Stage.CONNECTIONS, tls::close);
+        shutdown.add(Stage.HELPERS, tls.startReloader()::interrupt);
+
         @Nullable ControllerNode controller = null;
-        @Nullable NodeTls opened = null;
-        try {
-            QuorumBootstrap quorum = QuorumBootstrap.of(disk, plan);
-            NodeTls nodeTls = NodeTls.open(config, plan, disk);
-            opened = nodeTls;
-            if (plan.controller()) {
-                controller = ControllerRole.start(
-                        config, plan, quorum, nodeDirectories, nodeTls, disk, stateChanges, fatal, embedding);
-                controller.serveHistory(history::serve);
-            }
-            @Nullable
-            BrokerRole broker = plan.broker()
-                    ? new BrokerRole(
-                            config,
-                            plan,
-                            quorum,
-                            nodeDirectories,
-                            nodeTls,
-                            disk,
-                            objectStore,
-                            stateChanges,
-                            history,
-                            fatal,
-                            embedding)
-                    : null;
-            if (broker == null) {
-                SchemaListeners.reportIgnored(config);
-            } else {
-                broker.openSchemaListeners();
-            }
-            VoterStatusClient voters = new VoterStatusClient(shard -> quorum.connect(shard, config, plan, nodeTls));
-            Node node = new Node(
-                    plan, nodeDirectories, nodeTls, voters, stateChanges, history, controller, broker, objectStore);
-            node.startCreating(initialTopics);
-            if (embedding != null) {
-                // MBeans, the HTTP server and the tools' class loader would affect the whole JVM.
-                return node;
-            }
-            try {
-                node.startMonitoring(config);
-            } catch (StartupException e) {
-                node.loopWatchdog.close();
-                node.certificateReloader.interrupt();
-                throw e;
-            }
-            node.startTools(config, disk);
-            return node;
-        } catch (StartupException | RuntimeException e) {
-            if (controller != null) {
-                controller.close();
-            }
-            if (opened != null) {
-                opened.close();
-            }
-            if (objectStore != null) {
-                objectStore.close();
-            }
-            stateChanges.close();
-            history.close();
-            nodeDirectories.close();
-            throw e;
+        if (plan.controller()) {
+            controller =
+                    ControllerRole.start(config, plan, quorum, directories, tls, disk, stateChanges, fatal, embedding);
+            stopConcurrently(controller, shutdown);
+            controller.serveHistory(history::serve);
         }
+        @Nullable BrokerRole broker = null;
+        if (plan.broker()) {
+            broker = new BrokerRole(
+                    config, plan, quorum, directories, tls, disk, objectStore, stateChanges, history, fatal, embedding);
+            shutdown.addByMode(Stage.BROKER, broker::stop);
+            broker.schemaListeners().open();
+        } else {
+            SchemaListeners.reportIgnored(config);
+        }
+
+        Node node = new Node(plan, shutdown, controller, broker);
+        EventLoopWatchdog watchdog = node.startWatchdog();
+        node.startCreating(initialTopics);
+        // MBeans, the HTTP server and the tools' class loader would affect the whole JVM.
+        if (embedding == null) {
+            node.startMonitoring(
+                    config,
+                    new NodeMetrics(plan, directories.clusterId(), watchdog, broker, controller, tls),
+                    new VoterStatusClient(shard -> quorum.connect(shard, config, plan, tls)));
+            node.startTools(config, disk);
+        }
+        // Last, so that a start that fails does not wait for a controller.
+        if (broker != null) {
+            shutdown.addByMode(Stage.HANDOVER, broker::handOver);
+        }
+        return node;
+    }
+
+    private static void stopConcurrently(ControllerNode controller, ShutdownOrder shutdown) {
+        var due = new CompletableFuture<Boolean>();
+        CompletableFuture<Void> closed = due.thenRunAsync(
+                controller::close,
+                task -> Thread.ofPlatform().name("odradek-stop").start(task));
+        shutdown.add(Stage.CONTROLLER, () -> due.complete(true));
+        shutdown.add(Stage.SERVICES, closed::join);
+    }
+
+    private EventLoopWatchdog startWatchdog() {
+        List<Turn> heartbeats = new ArrayList<>();
+        if (controller != null) {
+            heartbeats.add(controller.iteration());
+        }
+        if (broker != null) {
+            heartbeats.addAll(broker.loopHeartbeats());
+        }
+        var watchdog = new EventLoopWatchdog(heartbeats);
+        shutdown.add(Stage.HELPERS, watchdog::close);
+        return watchdog;
     }
 
     private static StateChangeLog startStateChangeLog(HistorySink history) {
@@ -194,28 +187,32 @@ public final class Node implements AutoCloseable {
             Thread creator = Thread.ofVirtual()
                     .name("odradek-initial-topics")
                     .start(() -> topics.create(ready(), core::createTopics));
-            stopTools.add(creator::interrupt);
+            shutdown.add(Stage.HELPERS, creator::interrupt);
         }
     }
 
-    private void startMonitoring(BrokerConfig config) throws StartupException {
+    private void startMonitoring(BrokerConfig config, NodeMetrics metrics, VoterStatusClient voters)
+            throws StartupException {
         monitoring = new MonitoringServer(
                 config,
-                new NodeMetrics(plan, nodeDirectories.clusterId(), loopWatchdog, broker, controller, nodeTls),
+                metrics,
                 new NodeHealth(
                         plan.nodeId(),
                         broker == null ? null : broker.core(),
                         controller == null ? null : voters,
                         controller == null ? () -> ClusterImage.EMPTY : controller::committed));
+        shutdown.add(Stage.HELPERS, monitoring::stopBeans);
+        shutdown.add(Stage.REPORTING, monitoring::close);
+        shutdown.add(Stage.REPORTING, voters::close);
     }
 
     private void startTools(BrokerConfig config, Disk disk) {
 
         HostedTools tools = new HostedTools(disk);
         WebConsoleServer.open(config, plan, broker, controller, tools, disk)
-                .ifPresent(console -> stopTools.add(console::close));
+                .ifPresent(console -> shutdown.add(Stage.HELPERS, console::close));
         if (broker != null && config.get(OperationKeys.BALANCE)) {
-            stopTools.add(ContinuousBalancerRunner.start(config, plan.nodeId(), broker, tools));
+            shutdown.add(Stage.HELPERS, ContinuousBalancerRunner.start(config, plan.nodeId(), broker, tools));
         }
     }
 
@@ -279,38 +276,7 @@ public final class Node implements AutoCloseable {
     }
 
     private void stop(boolean clean) {
-        loopWatchdog.close();
-        certificateReloader.interrupt();
-        stopTools.forEach(Runnable::run);
-        if (monitoring != null) {
-            monitoring.stopBeans();
-        }
-        if (broker != null && clean) {
-            broker.controlledShutdown();
-        }
-        // The broker no longer needs a controller, and closing its logs must not wait for this one to stop.
-        CompletableFuture<Void> controllerClosed = controller == null
-                ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.runAsync(
-                        controller::close,
-                        task -> Thread.ofPlatform().name("odradek-stop").start(task));
-        if (broker != null && clean) {
-            broker.close();
-        } else if (broker != null) {
-            broker.abort();
-        }
-        if (objectStore != null) {
-            objectStore.close();
-        }
-        controllerClosed.join();
-        stateChanges.close();
-        history.close();
-        if (monitoring != null) {
-            monitoring.close();
-        }
-        voters.close();
-        nodeTls.close();
-        nodeDirectories.close();
+        shutdown.run(clean);
         LOG.info("Node {} is shut down.", plan.nodeId());
     }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
  * Handles IncrementalAlterConfigs. Log levels of this process are changed locally (KIP-412); all other resources are
  * forwarded to the active controller.
  */
-public record AlterLoggersHandler(ForwardHandler<IncrementalAlterConfigsRequest> delegate, LogLevels levels, int nodeId)
+record AlterLoggersHandler(ForwardHandler<IncrementalAlterConfigsRequest> delegate, LogLevels levels, int nodeId)
         implements ApiHandler<IncrementalAlterConfigsRequest> {
     static final byte BROKER_LOGGER = 8;
     private static final byte SET = 0;

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Handles DescribeClientQuotas (KIP-546): returns the configured client quotas. */
-public record DescribeClientQuotasHandler(MetadataView metadata) implements ApiHandler<DescribeClientQuotasRequest> {
+record DescribeClientQuotasHandler(MetadataView metadata) implements ApiHandler<DescribeClientQuotasRequest> {
     private static final byte EXACT = 0;
     private static final byte DEFAULT = 1;
     private static final byte ANY = 2;

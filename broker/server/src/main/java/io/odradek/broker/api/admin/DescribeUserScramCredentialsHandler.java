@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Handles DescribeUserScramCredentials (KIP-554): returns each user's SCRAM mechanisms and iteration counts, never the
  * keys.
  */
-public record DescribeUserScramCredentialsHandler(MetadataView metadata)
+record DescribeUserScramCredentialsHandler(MetadataView metadata)
         implements ApiHandler<DescribeUserScramCredentialsRequest> {
 
     @Override

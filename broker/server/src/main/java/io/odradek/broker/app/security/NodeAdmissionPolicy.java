@@ -1,12 +1,11 @@
 package io.odradek.broker.app.security;
 
-import io.odradek.config.key.ConfigException;
-import io.odradek.wire.upgrade.CertificateAdmission;
 import io.odradek.broker.authorizer.acl.NodeAcls;
 import io.odradek.broker.control.ControllerAdmission;
 import io.odradek.broker.control.PeerIdentity;
 import io.odradek.broker.tls.TlsConfigurer;
 import io.odradek.config.NodeKeys;
+import io.odradek.config.key.ConfigException;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.NodePrincipals;
@@ -16,6 +15,7 @@ import io.odradek.config.security.SecurityKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.server.ControlAccess;
 import io.odradek.wire.runtime.ControlPeer;
+import io.odradek.wire.upgrade.CertificateAdmission;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;

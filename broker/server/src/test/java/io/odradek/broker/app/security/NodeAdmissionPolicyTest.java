@@ -1,7 +1,5 @@
 package io.odradek.broker.app.security;
 
-import io.odradek.config.security.AuthorizerKeys;
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,9 +9,11 @@ import io.odradek.broker.control.PeerIdentity;
 import io.odradek.config.key.ConfigException;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.NodeTopology;
+import io.odradek.config.security.AuthorizerKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.server.ControlAccess;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
