@@ -24,6 +24,8 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcePKCSPBEInputDecryptorProviderBuilder;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.jspecify.annotations.Nullable;
 
 /** The keys and certificates of a PEM text. The messages of its {@link IOException}s are clauses that do not name the file. Immutable. */
 public final class Pem {
@@ -31,10 +33,26 @@ public final class Pem {
 
     private final List<Object> blocks = new ArrayList<>();
 
+    /** A file that other servers use too can have further blocks, such as DH PARAMETERS, at which the library would fail. */
+    private static final class SkippingParser extends PEMParser {
+        SkippingParser(String text) {
+            super(new StringReader(text));
+        }
+
+        @Override
+        public @Nullable PemObject readPemObject() throws IOException {
+            PemObject block = super.readPemObject();
+            while (block != null && !getSupportedTypes().contains(block.getType())) {
+                block = super.readPemObject();
+            }
+            return block;
+        }
+    }
+
     public Pem(byte[] text) throws IOException {
         // A value of a properties file has it on one line.
         String lines = new String(text, ISO_8859_1).replaceAll("-----(BEGIN|END) [A-Z0-9 ]{1,40}-----", "\n$0\n");
-        try (var parser = new PEMParser(new StringReader(lines))) {
+        try (var parser = new SkippingParser(lines)) {
             for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
                 blocks.add(block);
             }

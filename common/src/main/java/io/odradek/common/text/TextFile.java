@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.stream.IntStream;
 import org.apache.commons.io.input.BOMInputStream;
 
 /** Decodes a text file in UTF-8, with or without a byte-order mark. Stateless. */
@@ -16,26 +18,29 @@ public final class TextFile {
 
     /** @throws IOException naming the line that is in another encoding */
     public static String decode(ByteBuffer bytes) throws IOException {
-        String text = decodeLeniently(bytes);
-        int invalid = text.indexOf(INVALID);
-        if (invalid >= 0) {
-            throw notUtf8("line " + text.substring(0, invalid + 1).lines().count());
+        ByteBuffer content = content(bytes);
+        try {
+            return UTF_8.newDecoder().decode(content).toString();
+        } catch (CharacterCodingException _) {
+            throw notUtf8("line " + (UTF_8.decode(content.flip()) + ".").lines().count());
         }
-        return text;
     }
 
-    /** @throws IOException if the file has zero bytes, as one in UTF-16 does */
     static String decodeLeniently(ByteBuffer bytes) throws IOException {
-        byte[] content = new byte[bytes.remaining()];
-        bytes.duplicate().get(content);
+        return UTF_8.decode(content(bytes)).toString();
+    }
+
+    /** @throws IOException if the file has zero bytes. Text in UTF-16 has them, and would otherwise pass as UTF-8. */
+    private static ByteBuffer content(ByteBuffer bytes) throws IOException {
+        byte[] all = new byte[bytes.remaining()];
+        bytes.duplicate().get(all);
+        if (IntStream.range(0, all.length).anyMatch(at -> all[at] == 0)) {
+            throw notUtf8("it");
+        }
         try (var in = BOMInputStream.builder()
-                .setInputStream(new ByteArrayInputStream(content))
+                .setInputStream(new ByteArrayInputStream(all))
                 .get()) {
-            String text = new String(in.readAllBytes(), UTF_8);
-            if (text.indexOf('\0') >= 0) {
-                throw notUtf8("it");
-            }
-            return text;
+            return ByteBuffer.wrap(in.readAllBytes());
         }
     }
 

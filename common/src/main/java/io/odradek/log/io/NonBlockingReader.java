@@ -167,20 +167,6 @@ public final class NonBlockingReader {
         throw new MissSignal(miss);
     }
 
-    /** Runs an operation that must not be aborted halfway, blocking if necessary. */
-    public static <T, X extends Exception> T allowBlocking(CallableOp<T, X> work) throws X {
-        @Nullable NonBlockingReader reader = reader();
-        if (reader == null) {
-            return work.call();
-        }
-        reader.blocking = true;
-        try {
-            return work.call();
-        } finally {
-            reader.blocking = false;
-        }
-    }
-
     /** Resets the miss count, because the current read has made progress that a retry will keep. */
     public static void noteProgress() {
         if (READER.isBound()) {

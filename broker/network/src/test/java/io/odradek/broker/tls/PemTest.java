@@ -46,6 +46,7 @@ final class PemTest {
             plain.substring(second) + plain.substring(0, second),
             ("\uFEFFBag Attributes\n" + plain.replace(CERTIFICATE, "\n\nsubject=CN=a\n" + CERTIFICATE) + "\n")
                     .replace("\n", "\r\n"),
+            "-----BEGIN DH PARAMETERS-----\nMAYCARcCAQI=\n-----END DH PARAMETERS-----\n" + plain,
             plain.replace('\n', ' '),
             plain.replace("\n", "\n\n  ")
         }) {

@@ -86,23 +86,6 @@ public record RequestContext(
                 brokerToken);
     }
 
-    /** For a request that was translated into another API. */
-    public RequestContext withApiVersion(short version) {
-        return new RequestContext(
-                version,
-                clientId,
-                clientHost,
-                principal,
-                byToken,
-                listener,
-                shard,
-                software,
-                withAuthorization,
-                permissions,
-                pluginPrincipal,
-                brokerToken);
-    }
-
     public RequestContext withAuthorization(Object acls, TopicPermissions granted) {
         return new RequestContext(
                 apiVersion,
