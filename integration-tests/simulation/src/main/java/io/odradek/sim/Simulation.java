@@ -104,6 +104,7 @@ public final class Simulation implements SimEnvironment {
     private final List<LogReader> readers = new ArrayList<>();
     private final ConsumerGroupWorkload consumerGroupWorkload;
     private final AdminWorkload adminWorkload;
+    private final UpgradeFinalizer finalizer;
     private final TransactionWorkload transactions;
     private final ShareGroupWorkload shareGroupWorkload;
     private final MixedWorkload mixed;
@@ -191,6 +192,9 @@ public final class Simulation implements SimEnvironment {
         moved.addAll(transactions.partitions());
         moved.addAll(shareGroupWorkload.partitions());
         this.adminWorkload = new AdminWorkload(swarm.load(), moved, brokers, history(), this::client);
+        // With its own id and random source, so that it leaves the other clients of a seed as they are.
+        this.finalizer = new UpgradeFinalizer(
+                new SimClient(FIRST_CLIENT - 1, scheduler, streams, brokers, new SplittableRandom(~seed)), hosts);
     }
 
     /** The checkers that need nothing from a workload. */
@@ -313,6 +317,7 @@ public final class Simulation implements SimEnvironment {
                 new BitRot(this, hosts.get(FaultyDiskInjector.HOST - 1), Stress.BIT_ROT.random(seed))
                         .schedule(faultNanos);
             }
+            finalizer.begin(faultNanos);
             faultInjector.begin();
             advance(faultNanos);
             faultInjector.end();
@@ -324,6 +329,7 @@ public final class Simulation implements SimEnvironment {
             }
             consumerGroupWorkload.settle();
             adminWorkload.settle();
+            finalizer.settle();
             imported.settle();
             transactions.settle();
             shareGroupWorkload.settle();
@@ -389,6 +395,7 @@ public final class Simulation implements SimEnvironment {
         }
         trace.mix(scheduler.executed());
         Map<String, Long> done = new TreeMap<>(adminWorkload.counts());
+        done.put("upgrade finalized", finalizer.isConfirmed() ? 1L : 0L);
         done.putAll(transactions.counts());
         done.putAll(shareGroupWorkload.counts());
         done.putAll(tiering == null ? Map.of() : tiering.counts());
