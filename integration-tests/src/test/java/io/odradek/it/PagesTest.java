@@ -60,7 +60,6 @@ final class PagesTest {
     private static final List<String> MAY_NAME_OLD_RELEASES = List.of(
             "docs/operate/upgrade.md",
             "docs/internals",
-            "docs/reference/benchmarks.md",
             "docs/reference/configuration.md",
             "docs/reference/metrics.md");
 

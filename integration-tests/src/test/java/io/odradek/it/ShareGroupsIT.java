@@ -114,7 +114,7 @@ final class ShareGroupsIT {
                 NodeProcess victim = cluster.leader(victims.get(i));
                 victim.kill();
                 victim.start();
-                awaitHealthy(jobs);
+                cluster.awaitInSync(TIMEOUT);
             }
             group.awaitStart(jobs, records, TIMEOUT);
             Await.until("all records were delivered", TIMEOUT, () -> workers.records() == records);
@@ -291,7 +291,7 @@ final class ShareGroupsIT {
             long stoppedMs = System.currentTimeMillis();
             leader.stop(TIMEOUT);
             leader.start();
-            awaitHealthy(reminders);
+            cluster.awaitInSync(TIMEOUT);
             long backMs = System.currentTimeMillis();
             Await.until(
                     "all records were delivered",
@@ -437,12 +437,6 @@ final class ShareGroupsIT {
                                         !member.assignment().topicPartitions().isEmpty())
                                 .count()
                         == members);
-    }
-
-    private void awaitHealthy(TopicPartition partition) {
-        cluster.awaitWhole();
-        Stream.of(partition.topic(), STATES, "__consumer_offsets")
-                .forEach(topic -> cluster.awaitInSync(topic, 3, TIMEOUT));
     }
 
     private KafkaProducer<String, String> producer(Map<String, String> more) {

@@ -1,6 +1,5 @@
 package io.odradek.controller.runtime;
 
-import io.odradek.wire.upgrade.CertificateAdmission;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.odradek.controller.image.BrokerImage;
@@ -24,6 +23,7 @@ import io.odradek.raft.StateMachine;
 import io.odradek.wire.control.metadata.Answered;
 import io.odradek.wire.control.metadatalog.MetadataBatch;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
+import io.odradek.wire.upgrade.CertificateAdmission;
 import io.odradek.wire.upgrade.StoredRecords;
 import java.util.ArrayList;
 import java.util.List;

@@ -36,5 +36,8 @@ public record ControlAccess(
      * @param hadNarrowAdmission see {@link io.odradek.wire.upgrade.CertificateAdmission}
      */
     public record ListenerContext(
-            Supplier<ClusterImage> committed, IntSupplier leaderId, Map<ScramUser, ScramCredential> initialUsers, boolean hadNarrowAdmission) {}
+            Supplier<ClusterImage> committed,
+            IntSupplier leaderId,
+            Map<ScramUser, ScramCredential> initialUsers,
+            boolean hadNarrowAdmission) {}
 }

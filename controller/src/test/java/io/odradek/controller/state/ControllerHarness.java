@@ -310,7 +310,9 @@ public final class ControllerHarness {
                 if (partition.leader() == PartitionImage.NO_LEADER
                         && partition.replicas().contains(id)) {
                     long end = partition.eligibleLeaderReplicas().contains(id)
-                                    || partition.lastKnownElr().contains(id) ? 2 : partition.addingReplicas().contains(id) ? 0 : 1;
+                                    || partition.lastKnownElr().contains(id)
+                            ? 2
+                            : partition.addingReplicas().contains(id) ? 0 : 1;
                     reports.add(new ReplicaReport(
                             topic.id(),
                             partition.partition(),

@@ -8,14 +8,16 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends ApiVersions v0 to a Kafka port without a client library. It detects the first sign of life of a node, and is
+ * Sends small requests to a Kafka port without a client library. It detects the first sign of life of a node, and is
  * cheap enough to repeat every few milliseconds.
  */
 public final class ApiVersionsProbe {
     private static final short API_VERSIONS = 18;
+    private static final short METADATA = 3;
     private static final int CORRELATION = 7;
     private static final int TIMEOUT_MS = 2_000;
 
@@ -29,16 +31,33 @@ public final class ApiVersionsProbe {
     }
 
     public static boolean responds(String host, int port) {
+        return ask(host, port, request(API_VERSIONS, 0, 0))
+                .filter(body -> body.getShort() == 0)
+                .isPresent();
+    }
+
+    /** How many brokers this very node tells its clients of; 0 if it does not respond. */
+    static int listedBrokers(String host, int port) {
+        // Its body is an empty array of topics.
+        return ask(host, port, request(METADATA, 1, Integer.BYTES))
+                .map(ByteBuffer::getInt)
+                .orElse(0);
+    }
+
+    /** Returns the first bytes of the response's body. */
+    private static Optional<ByteBuffer> ask(String host, int port, byte[] request) {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
             socket.setSoTimeout(TIMEOUT_MS);
             socket.setTcpNoDelay(true);
-            socket.getOutputStream().write(request());
+            socket.getOutputStream().write(request);
             var in = new DataInputStream(socket.getInputStream());
-            int size = in.readInt();
-            return size >= 6 && in.readInt() == CORRELATION && in.readShort() == 0;
+            if (in.readInt() < 2 * Integer.BYTES || in.readInt() != CORRELATION) {
+                return Optional.empty();
+            }
+            return Optional.of(ByteBuffer.allocate(Integer.BYTES).putInt(0, in.readInt()));
         } catch (IOException e) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -54,11 +73,11 @@ public final class ApiVersionsProbe {
         throw new AssertionError("no ApiVersions response on port " + port + " within " + deadline);
     }
 
-    private static byte[] request() {
+    private static byte[] request(short api, int version, int zeroBytes) {
         byte[] client = "probe".getBytes(StandardCharsets.US_ASCII);
-        var buffer = ByteBuffer.allocate(4 + 10 + client.length);
-        buffer.putInt(10 + client.length);
-        buffer.putShort(API_VERSIONS).putShort((short) 0).putInt(CORRELATION);
+        var buffer = ByteBuffer.allocate(4 + 10 + client.length + zeroBytes);
+        buffer.putInt(buffer.capacity() - 4);
+        buffer.putShort(api).putShort((short) version).putInt(CORRELATION);
         buffer.putShort((short) client.length).put(client);
         return buffer.array();
     }

@@ -2,6 +2,7 @@ package io.odradek.it.cluster;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,9 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
@@ -173,9 +176,20 @@ public final class ProcessCluster implements AutoCloseable {
         return p;
     }
 
-    /** Waits until every broker responds and is registered. */
+    /**
+     * Waits until the cluster is ready: every broker has opened all its listeners, and lists all brokers. A client may ask any of them, so one
+     * broker's list would not do.
+     */
     public void awaitWhole() {
         awaitBrokers(spec.brokers());
+        for (NodeProcess node : brokers().stream().filter(NodeProcess::started).toList()) {
+            Await.until(
+                    "node " + node.id() + " lists all brokers",
+                    START_DEADLINE,
+                    () -> ApiVersionsProbe.listedBrokers(
+                                    node.config().site().host(), node.config().kafkaPort())
+                            == spec.brokers());
+        }
     }
 
     /** Waits until the started brokers respond and the cluster lists {@code count} brokers. */
@@ -246,6 +260,27 @@ public final class ProcessCluster implements AutoCloseable {
                 "every partition of " + topic + " has " + replicas + " replicas in sync",
                 deadline,
                 () -> partitions(topic).stream().allMatch(p -> p.isr().size() == replicas));
+    }
+
+    /** Waits until the cluster is {@linkplain #awaitWhole ready}, and {@link #isInSync in sync}. */
+    public void awaitInSync(Duration deadline) {
+        awaitWhole();
+        Await.until("all replicas are in sync", deadline, () -> isInSync(admin));
+    }
+
+    /** Whether every partition, also of the internal topics, has a leader and all its replicas in sync. */
+    public static boolean isInSync(Admin admin) throws ExecutionException, InterruptedException {
+        return allTopics(admin).stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .allMatch(partition -> partition.leader() != null
+                        && partition.isr().size() == partition.replicas().size());
+    }
+
+    public static Collection<TopicDescription> allTopics(Admin admin) throws ExecutionException, InterruptedException {
+        Set<String> names = admin.listTopics(new ListTopicsOptions().listInternal(true))
+                .names()
+                .get();
+        return admin.describeTopics(names).allTopicNames().get().values();
     }
 
     /** The node that leads the metadata quorum. */

@@ -150,7 +150,7 @@ final class ExplainFixture implements AutoCloseable {
         node.stop(TIMEOUT);
         configure(node, advertised, changed);
         node.start();
-        awaitServing();
+        cluster.awaitWhole();
         onScenarioEnd(() -> {
             node.kill();
             configure(node, Map.of());
@@ -238,25 +238,13 @@ final class ExplainFixture implements AutoCloseable {
     void reset() throws Exception {
         undoAll();
         cluster.nodes().stream().filter(node -> !node.alive()).forEach(NodeProcess::start);
-        awaitServing();
+        cluster.awaitWhole();
         Await.until("the scenario's topics are deleted", TIMEOUT, () -> {
             topics.retainAll(admin().listTopics().names().get());
             admin().deleteTopics(topics).all().get();
             return topics.isEmpty();
         });
         awaitBalanced();
-    }
-
-    void awaitServing() {
-        cluster.awaitWhole();
-        Await.until(
-                "every broker serves",
-                TIMEOUT,
-                () -> admin().describeLogDirs(List.of(1, 2, 3))
-                                .allDescriptions()
-                                .get()
-                                .size()
-                        == 3);
     }
 
     /** Waits until all replicas are in sync and the preferred replicas lead. */

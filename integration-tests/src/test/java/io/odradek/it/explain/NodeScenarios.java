@@ -156,7 +156,7 @@ record NodeScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisC
         fixture.topic("orders", 6, 2, 2, 1, 3);
         fixture.cluster().node(2).stop(ExplainFixture.TIMEOUT);
         fixture.cluster().node(2).start();
-        fixture.awaitServing();
+        fixture.cluster().awaitWhole();
         fixture.awaitIsr("orders", 3);
         checker.check(
                 "A restarted broker leads nothing",

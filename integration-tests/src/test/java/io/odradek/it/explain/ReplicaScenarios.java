@@ -120,7 +120,7 @@ record ReplicaScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnos
                 "moving");
         checker.runNextStepsAndExpect("moving-0");
         fixture.cluster().node(2).start();
-        fixture.awaitServing();
+        fixture.cluster().awaitWhole();
         checker.check(
                 "A forgotten throttle holds a restarted broker back",
                 ExpectedDiagnosis.passing("replication-throttled", RATE + " of broker 2", "--add-config"),

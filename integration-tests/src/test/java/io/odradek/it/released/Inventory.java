@@ -26,7 +26,6 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -86,7 +85,7 @@ public final class Inventory {
                     .forEach((at, offset) -> inventory.lines.add(group.groupId() + " " + at + " " + offset));
         }
         List<TopicPartition> partitions = new ArrayList<>();
-        for (TopicDescription topic : allTopics(inventory.admin)) {
+        for (TopicDescription topic : ProcessCluster.allTopics(inventory.admin)) {
             inventory.placement(topic);
             if (!topic.isInternal()) {
                 topic.partitions()
@@ -291,15 +290,6 @@ public final class Inventory {
             return "%d bytes with CRC %08x".formatted(bytes.length, sum.getValue());
         }
         return new String(bytes, StandardCharsets.UTF_8);
-    }
-
-    public static Collection<TopicDescription> allTopics(Admin admin) throws Exception {
-        return admin.describeTopics(admin.listTopics(new ListTopicsOptions().listInternal(true))
-                        .names()
-                        .get())
-                .allTopicNames()
-                .get()
-                .values();
     }
 
     /** Returns the committed records; for a compacted topic, the last record of each key. */

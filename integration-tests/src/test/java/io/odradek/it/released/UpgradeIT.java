@@ -115,12 +115,10 @@ final class UpgradeIT {
 
     private static void finalizeUpgrade(ProcessCluster cluster, Distribution old) throws Exception {
         List<String> expected = Inventory.of(cluster);
-        cluster.nodes().forEach(node -> node.stop(SOON));
+        cluster.stopAll(SOON);
         cluster.nodes().forEach(node -> node.install(Distribution.underTest()));
         StoredDataIT.startAll(cluster);
-        new ToolCall(new FeaturesCommand(), cluster, "upgrade", "--feature", "odradek.version=1")
-                .result()
-                .ok();
+        finalizeUnderLoad(cluster);
 
         NodeProcess node = cluster.node(KILLED);
         node.stop(SOON);
@@ -132,6 +130,23 @@ final class UpgradeIT {
         node.start();
         cluster.awaitWhole();
         Inventory.assertSame(expected, Inventory.of(cluster));
+    }
+
+    private static void finalizeUnderLoad(ProcessCluster cluster) throws Exception {
+        String topic = "finalizing";
+        cluster.createTopic(topic, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
+        Map<String, Object> client = cluster.client(Map.of());
+        try (var producer = new SteadyProducer(client, topic, PARTITIONS, ROUNDS_PER_SECOND, 200)) {
+            awaitMore(producer);
+            new ToolCall(new FeaturesCommand(), cluster, "upgrade", "--feature", "odradek.version=1")
+                    .result()
+                    .ok();
+            awaitMore(producer);
+            var answers = producer.finish();
+            Verdict verdict = Verdict.of(answers, TopicReader.readAll(client, topic, PARTITIONS));
+            assertTrue(verdict.clean() && verdict.refused() + verdict.unknown() == 0, verdict::toString);
+        }
+        cluster.admin().deleteTopics(List.of(topic)).all().get();
     }
 
     /** CI builds only the previous release. */

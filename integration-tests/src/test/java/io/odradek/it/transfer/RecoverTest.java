@@ -1,6 +1,5 @@
 package io.odradek.it.transfer;
 
-import io.odradek.wire.api.ClusterLevel;
 import static io.odradek.it.transfer.LostQuorumNode.HISTORY;
 import static io.odradek.it.transfer.LostQuorumNode.topicId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -43,6 +42,7 @@ import io.odradek.tools.recovery.QuorumRecovery;
 import io.odradek.tools.storage.StorageCommand;
 import io.odradek.tools.transfer.NodeFiles;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.control.inventory.StoredMetadata;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.ScramRecord;

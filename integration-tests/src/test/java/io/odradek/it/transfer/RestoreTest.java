@@ -1,10 +1,5 @@
 package io.odradek.it.transfer;
 
-import io.odradek.wire.offline.OfflineQuorum;
-import io.odradek.controller.OfflineQuorumStore;
-import io.odradek.wire.control.metadatalog.NumberEntry;
-import io.odradek.wire.control.metadatalog.DeletedTopicEntry;
-import io.odradek.wire.api.ClusterLevel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +9,7 @@ import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.runtime.ObjectStores;
 import io.odradek.controller.OfflineMetadataReader;
+import io.odradek.controller.OfflineQuorumStore;
 import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.BucketLayout;
@@ -48,6 +44,7 @@ import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.storage.StorageCommand;
 import io.odradek.tools.transfer.NodeFiles;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.backup.BackupCipher;
 import io.odradek.wire.backup.BackupFormat;
 import io.odradek.wire.backup.BackupKey;
@@ -57,11 +54,14 @@ import io.odradek.wire.control.backup.BackupPartRef;
 import io.odradek.wire.control.backup.BackupPartition;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.control.metadatalog.DeletedTopicEntry;
 import io.odradek.wire.control.metadatalog.MetadataBatch;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
+import io.odradek.wire.control.metadatalog.NumberEntry;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.OffsetCommitKey;
 import io.odradek.wire.coordinator.OffsetCommitValue;
+import io.odradek.wire.offline.OfflineQuorum;
 import io.odradek.wire.offline.RecoveryGeneration;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -723,7 +723,9 @@ final class RestoreTest {
                                 1,
                                 1,
                                 List.of(),
-                                List.of(MetadataRecord.newBuilder().setDeletedTopic(purge).build())));
+                                List.of(MetadataRecord.newBuilder()
+                                        .setDeletedTopic(purge)
+                                        .build())));
         backup(1, "The clusters [old-store] have objects", erase);
         backup(0, "objects of old-store", erase, "--source=old-store");
         assertEquals(List.of(), store.list(OLD.topic(TOPIC), "").join().entries());

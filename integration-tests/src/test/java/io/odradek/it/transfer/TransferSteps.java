@@ -2,14 +2,12 @@ package io.odradek.it.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.ApacheKafka;
-import io.odradek.it.released.Inventory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,16 +103,7 @@ public final class TransferSteps {
     }
 
     public static void awaitInSync(ProcessCluster cluster) {
-        Await.until(
-                "all replicas are in sync",
-                TIMEOUT,
-                () -> cluster.admin().describeCluster().nodes().get().size()
-                                == cluster.brokers().size()
-                        && Inventory.allTopics(cluster.admin()).stream()
-                                .flatMap(topic -> topic.partitions().stream())
-                                .allMatch(partition -> partition.leader() != null
-                                        && partition.isr().size()
-                                                == partition.replicas().size()));
+        cluster.awaitInSync(TIMEOUT);
     }
 
     static void stop(ProcessCluster cluster) {

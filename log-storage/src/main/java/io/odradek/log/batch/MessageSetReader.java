@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #next} throws {@link MalformedRecordException} if the message set is corrupt or not allowed. A partial last
  * message is also an error, because its producer would assume that it was written.
  */
-public final class MessageSetReader {
+final class MessageSetReader {
 
     private final CRC32 crc = new CRC32();
     private final ByteBuffer set;

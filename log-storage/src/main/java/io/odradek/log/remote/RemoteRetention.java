@@ -32,11 +32,6 @@ public final class RemoteRetention {
         });
     }
 
-    /** Returns an offset below which all records were uploaded before {@code timeMs}. */
-    public static CompletableFuture<Long> uploadedBefore(RemoteLog log, long timeMs) {
-        return firstRetained(log, range -> range.uploadedMs() >= timeMs);
-    }
-
     private static CompletableFuture<Long> firstRetained(RemoteLog log, Predicate<RangeSummary> retains) {
         return new ManifestCursor(log.source(), log.manifest(), 0, retains)
                 .next()

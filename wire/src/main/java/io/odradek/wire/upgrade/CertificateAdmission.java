@@ -27,7 +27,8 @@ public final class CertificateAdmission {
                 || ClusterLevel.of(records) > 0
                 || records.stream()
                         .map(MetadataRecord::getFeature)
-                        .anyMatch(feature -> feature.getName().equals(RetiredFeatures.SECURITY) && feature.getLevel() > 0)) {
+                        .anyMatch(feature ->
+                                feature.getName().equals(RetiredFeatures.SECURITY) && feature.getLevel() > 0)) {
             state = State.CURRENT;
         } else if (records.stream().anyMatch(MetadataRecord::hasCluster)) {
             state = State.NARROW;

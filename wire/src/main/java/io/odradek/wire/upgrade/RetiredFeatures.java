@@ -1,6 +1,5 @@
 package io.odradek.wire.upgrade;
 
-import java.util.stream.Stream;
 import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The feature levels on which 0.5.0 makes its behaviour depend. This release only maintains them, until {@link ClusterLevel} 1 removes them. */
 public final class RetiredFeatures {

@@ -9,6 +9,7 @@ import io.odradek.it.chaos.workload.Workload;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.explain.ExplainResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.GroupState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -89,20 +89,7 @@ final class ExplainChaosIT {
     /** The poller watches only the main topic. */
     private static void awaitHealthy(HealthPoller poller, Admin admin) {
         assertTrue(poller.awaitHealthy(RECOVERY_TIMEOUT), poller::problems);
-        Await.until(
-                "every replica is in sync",
-                RECOVERY_TIMEOUT,
-                () -> admin
-                        .describeTopics(admin.listTopics(new ListTopicsOptions().listInternal(true))
-                                .names()
-                                .get())
-                        .allTopicNames()
-                        .get()
-                        .values()
-                        .stream()
-                        .flatMap(topic -> topic.partitions().stream())
-                        .allMatch(partition ->
-                                partition.isr().size() == partition.replicas().size()));
+        Await.until("every replica is in sync", RECOVERY_TIMEOUT, () -> ProcessCluster.isInSync(admin));
     }
 
     /** A member that was closed during a fault blocks its group until its session or the rebalance times out, and the tool rightly says so. */

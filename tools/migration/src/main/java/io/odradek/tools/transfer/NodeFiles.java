@@ -1,6 +1,5 @@
 package io.odradek.tools.transfer;
 
-import java.util.ServiceLoader;
 import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.io.CaseSensitiveDisk;
 import io.odradek.log.io.Disk;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.ServiceLoader;
 
 /** The file operations on a stopped node that imports, exports and recoveries share. Stateless. */
 public final class NodeFiles {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * such as {@code 2h}, an epoch timestamp, or {@code now}. A time without an offset is in the zone of {@code now}.
  * Invalid text causes an {@link IllegalArgumentException} with a message for the user. Pure.
  */
-public final class HistoryTime {
+final class HistoryTime {
     private static final int CHARS_MAX = 100;
     private static final int YEAR_MAX = 9999;
 

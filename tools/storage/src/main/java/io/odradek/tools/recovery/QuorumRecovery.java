@@ -1,6 +1,5 @@
 package io.odradek.tools.recovery;
 
-import io.odradek.tools.transfer.NodeFiles;
 import com.google.protobuf.ByteString;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.LogDirCase;
@@ -9,6 +8,7 @@ import io.odradek.log.io.LinkedDisk;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.recovery.plan.RecoveryPlan;
 import io.odradek.tools.transfer.DirectoryLocks;
+import io.odradek.tools.transfer.NodeFiles;
 import io.odradek.wire.control.metadata.ScramRecord;
 import io.odradek.wire.control.recovery.RecoveryInventory;
 import io.odradek.wire.offline.OfflineController;
@@ -21,7 +21,6 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,19 +1,19 @@
 package io.odradek.tools.restore;
 
-import io.odradek.wire.control.metadatalog.DeletedTopicEntry;
-import java.util.function.Supplier;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.control.metadatalog.DeletedTopicEntry;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /**
  * Erases a purged topic from the directories of the clusters that no longer run. No broker does that, because it cannot know that another
@@ -66,7 +66,8 @@ record AbandonedCopies(BackupCatalog catalog, PrintWriter out) {
                 .toList();
         return entries.stream().anyMatch(DeletedTopicEntry::hasPurgedMs)
                 && entries.stream().noneMatch(DeletedTopicEntry::hasDeletion)
-                && metadata.stream().noneMatch(record -> record.getTopic().getTopicId().equals(topicId));
+                && metadata.stream()
+                        .noneMatch(record -> record.getTopic().getTopicId().equals(topicId));
     }
 
     /** A running cluster may read the objects of any that it descends from. */

@@ -110,9 +110,9 @@ record BackupCatalog(ObjectStore store) {
         }
         try {
             return index.toBuilder()
-                .clearRecords()
-                .addAllRecords(StoredRecords.read(index.getRecordsList()))
-                .build();
+                    .clearRecords()
+                    .addAllRecords(StoredRecords.read(index.getRecordsList()))
+                    .build();
         } catch (IllegalStateException e) {
             throw corrupt(key.toString(), String.valueOf(e.getMessage()));
         }

@@ -1,13 +1,13 @@
 package io.odradek.tools.restore;
 
+import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.log.io.NioDisk;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.transfer.NodeFiles;
+import io.odradek.wire.backup.BackupKey;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.offline.OfflineController;
-import io.odradek.tools.transfer.NodeFiles;
-import io.odradek.log.io.NioDisk;
 import java.io.IOException;
-import io.odradek.common.objectstore.ObjectStoreException;
-import io.odradek.tools.cli.CommandException;
-import io.odradek.wire.backup.BackupKey;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,8 +76,8 @@ public final class BackupMaintenance implements AutoCloseable {
     public void erase(UUID topicId) {
         List<String> gone =
                 Stream.of(source.split(",")).map(BackupCatalog::name).toList();
-        explainFailures(() ->
-                new AbandonedCopies(catalog, out).erase(topicId, gone, node.get("remote.log.backup.interval.ms"), this::localMetadata));
+        explainFailures(() -> new AbandonedCopies(catalog, out)
+                .erase(topicId, gone, node.get("remote.log.backup.interval.ms"), this::localMetadata));
     }
 
     /** Empty on a node that is no controller. */
@@ -87,7 +87,8 @@ public final class BackupMaintenance implements AutoCloseable {
             List<Path> files = new NioDisk().list(log);
             return files.isEmpty()
                     ? List.of()
-                    : NodeFiles.readMetadataLog(files, NodeFiles.service(OfflineController.class)).getRecordsList();
+                    : NodeFiles.readMetadataLog(files, NodeFiles.service(OfflineController.class))
+                            .getRecordsList();
         } catch (IOException e) {
             throw new CommandException("Failed to read %s, so nothing was erased: %s".formatted(log, e), e);
         }

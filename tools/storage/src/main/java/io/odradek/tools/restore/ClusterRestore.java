@@ -1,6 +1,5 @@
 package io.odradek.tools.restore;
 
-import io.odradek.tools.transfer.NodeFiles;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreConfig;
 import io.odradek.log.io.Disk;
@@ -9,6 +8,7 @@ import io.odradek.log.remote.RemoteKey;
 import io.odradek.log.remote.RemoteLogRestore;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.DirectoryLocks;
+import io.odradek.tools.transfer.NodeFiles;
 import io.odradek.wire.backup.BackupKey;
 import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -332,8 +331,8 @@ public final class ClusterRestore implements AutoCloseable {
         }
         if (!controllers.isEmpty()) {
             OfflineQuorum quorum = NodeFiles.service(OfflineQuorum.class);
-            OfflineQuorum.Snapshot snapshot =
-                    new RestoredMetadata(plan, NodeFiles.service(OfflineController.class)).build(secrets, writeRemoteLogs(plan));
+            OfflineQuorum.Snapshot snapshot = new RestoredMetadata(plan, NodeFiles.service(OfflineController.class))
+                    .build(secrets, writeRemoteLogs(plan));
             quorum.validate(snapshot.records());
             for (NodeRestore node : controllers) {
                 node.writeMetadataLog(quorum, snapshot);

@@ -1,6 +1,5 @@
 package io.odradek.tools.restore;
 
-import io.odradek.wire.upgrade.RetiredFeatures;
 import com.google.protobuf.ByteString;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.remote.ManifestRef;
@@ -21,6 +20,7 @@ import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
 import io.odradek.wire.offline.OfflineController;
 import io.odradek.wire.offline.OfflineQuorum;
 import io.odradek.wire.offline.RecoveryGeneration;
+import io.odradek.wire.upgrade.RetiredFeatures;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.odradek.http.proxy.fetch;
 
 /** {@link FetchMemory} is exhausted for now. The {@link Fetcher} catches this, backs off and fetches again. */
-public final class FetchMemoryException extends RuntimeException {
+final class FetchMemoryException extends RuntimeException {
     FetchMemoryException() {
         super("The memory for fetched records is exhausted", null, false, false);
     }

@@ -1,6 +1,5 @@
 package io.odradek.tools.recovery.plan;
 
-import io.odradek.wire.upgrade.RetiredFeatures;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.tools.transfer.plan.TransferFindings;
@@ -17,6 +16,7 @@ import io.odradek.wire.control.recovery.RecoveryState;
 import io.odradek.wire.offline.OfflineController;
 import io.odradek.wire.offline.OfflineQuorum;
 import io.odradek.wire.offline.RecoveryGeneration;
+import io.odradek.wire.upgrade.RetiredFeatures;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -125,7 +125,8 @@ public final class RecoveryPlan {
                 .setCluster(ClusterRecord.newBuilder().setClusterId(clusterId))
                 .build());
         // The previous release would ignore the gaps in offsets, so it must not start on this metadata.
-        RetiredFeatures.finalized(base.exists() ? base.records() : quorum.defaultFeatures()).forEach(metadata::accept);
+        RetiredFeatures.finalized(base.exists() ? base.records() : quorum.defaultFeatures())
+                .forEach(metadata::accept);
         metadata.accept(MetadataRecord.newBuilder()
                 .setFeature(FeatureRecord.newBuilder().setName("kraft.version").setLevel(voters.isDynamic() ? 1 : 0))
                 .build());
