@@ -88,16 +88,17 @@ server_class_path() {
   echo "${path#:}${CLASSPATH:+:$CLASSPATH}"
 }
 
-# The jars of the commands: few, because a command lives for a second.
+# The jars of the commands: few, because a command lives for a second. As for a node, a plug-in's copies come last.
 tools_class_path() {
-  local LC_ALL=C jar path='' shipped=''
+  local LC_ALL=C jar path='' added='' shipped=''
   for jar in "$ODRADEK_HOME"/libs/*.jar; do
     case ${jar##*/} in
       odradek-tools-*|odradek-client-*|odradek-common-*|odradek-config-*|odradek-log-storage-*|odradek-wire-*|kafka-clients-*|picocli-*|caffeine-*|commons-*|re2j-*|HdrHistogram-*|slf4j-api-*|slf4j-simple-*|zstd-jni-*|lz4-java-*|snappy-java-*|aircompressor-*)
-        path=$path:$jar ;;
+        if is_shipped "$jar"; then path=$path:$jar; else added=$added:$jar; fi ;;
       jackson-*) if is_shipped "$jar"; then path=$path:$jar; fi ;;
     esac
   done
+  path=$path$added
   echo "${path#:}${CLASSPATH:+:$CLASSPATH}"
 }
 
@@ -249,8 +250,10 @@ run_tool() {
     for jar in "$ODRADEK_HOME"/libs/{odradek-controller,odradek-raft,protobuf-java,pcollections}-*.jar; do CLASSPATH=$jar${CLASSPATH:+:$CLASSPATH}; done
     KAFKA_OPTS="--sun-misc-unsafe-memory-access=allow ${KAFKA_OPTS:-}" ;;
   *.ProvisionCommand\ *)
-    local jar
-    for jar in "$ODRADEK_HOME"/libs/bc{pkix,prov,util}-*.jar; do CLASSPATH=$jar${CLASSPATH:+:$CLASSPATH}; done ;;
+    local jar shipped=''
+    for jar in "$ODRADEK_HOME"/libs/bc{pkix,prov,util}-*.jar; do
+      if is_shipped "$jar"; then CLASSPATH=$jar${CLASSPATH:+:$CLASSPATH}; fi
+    done ;;
   esac
   find_aot tools
   find_log_configuration tools- '' log4j

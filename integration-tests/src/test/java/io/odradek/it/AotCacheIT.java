@@ -76,6 +76,16 @@ final class AotCacheIT {
                 bash("unset CLASSPATH; server_class_path; tools_class_path").replace(home.toRealPath() + "/libs/", ""));
     }
 
+    @Test
+    void aPluginsCopyOfALibraryComesAfterTheShippedOne() throws Exception {
+        Files.createFile(home.resolve("libs/commons-io-2.jar"));
+        Files.createFile(home.resolve("libs/commons-io-1.jar"));
+        Files.writeString(home.resolve("libs/distribution.jars"), "./commons-io-2.jar:./odradek-broker-1.jar");
+        assertEquals(
+                "commons-io-2.jar:commons-io-1.jar",
+                bash("unset CLASSPATH; tools_class_path").replace(home.toRealPath() + "/libs/", ""));
+    }
+
     private String bash(String command) throws IOException, InterruptedException {
         Process shell = new ProcessBuilder("bash", "-euc", ". bin/odradek-env.sh; " + command)
                 .directory(home.toFile())

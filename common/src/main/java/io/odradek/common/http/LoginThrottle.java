@@ -1,9 +1,9 @@
 package io.odradek.common.http;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import io.odradek.common.runtime.Caches;
 import java.net.InetAddress;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -78,7 +78,9 @@ public final class LoginThrottle {
     /** A bucket is the time at which it will be full again. */
     private final class Buckets<K> {
         private final Limit limit;
-        private final Cache<K, Long> fullAtNanos = Caches.ofSize(MAX_BUCKETS);
+
+        /** Evicts the least recently used. Caffeine prefers frequent keys, and would forget a guesser that is new. */
+        private final SequencedMap<K, Long> fullAtNanos = new LinkedHashMap<>(16, 0.75f, true);
 
         Buckets(Limit limit) {
             this.limit = limit;
@@ -90,10 +92,13 @@ public final class LoginThrottle {
 
         void take(K key, int tokens) {
             fullAtNanos.put(key, nanoClock.getAsLong() + debtNanos(key) + tokens * limit.intervalNanos);
+            if (fullAtNanos.size() > MAX_BUCKETS) {
+                fullAtNanos.pollFirstEntry();
+            }
         }
 
         private long debtNanos(K key) {
-            Long fullAt = fullAtNanos.getIfPresent(key);
+            Long fullAt = fullAtNanos.get(key);
             return fullAt == null ? 0 : Math.max(0, fullAt - nanoClock.getAsLong());
         }
     }

@@ -11,11 +11,12 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
-import org.bouncycastle.openssl.PEMEncryptedKeyPair;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.PKCS8Generator;
@@ -24,47 +25,45 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcePKCSPBEInputDecryptorProviderBuilder;
-import org.bouncycastle.util.io.pem.PemObject;
-import org.jspecify.annotations.Nullable;
 
 /** The keys and certificates of a PEM text. The messages of its {@link IOException}s are clauses that do not name the file. Immutable. */
 public final class Pem {
     public static final String WRONG_PASSWORD = "the password is wrong";
 
-    private final List<Object> blocks = new ArrayList<>();
+    /**
+     * Finds the blocks as Apache Kafka does. The library alone would fail at one that is on a single line, as in a properties file, or that is
+     * commented out, or of a type that it does not know.
+     */
+    private static final Pattern BLOCK =
+            Pattern.compile("(-----BEGIN ([A-Z ]++)-----)([A-Za-z0-9+/=\\s]++)(-----END \\2-----)");
 
-    /** A file that other servers use too can have further blocks, such as DH PARAMETERS, at which the library would fail. */
-    private static final class SkippingParser extends PEMParser {
-        SkippingParser(String text) {
-            super(new StringReader(text));
-        }
+    private static final String KEY = "PRIVATE KEY";
 
-        @Override
-        public @Nullable PemObject readPemObject() throws IOException {
-            PemObject block = super.readPemObject();
-            while (block != null && !getSupportedTypes().contains(block.getType())) {
-                block = super.readPemObject();
-            }
-            return block;
-        }
+    private final String text;
+
+    public Pem(byte[] text) {
+        this.text = new String(text, ISO_8859_1);
     }
 
-    public Pem(byte[] text) throws IOException {
-        // A value of a properties file has it on one line.
-        String lines = new String(text, ISO_8859_1).replaceAll("-----(BEGIN|END) [A-Z0-9 ]{1,40}-----", "\n$0\n");
-        try (var parser = new SkippingParser(lines)) {
-            for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
-                blocks.add(block);
+    private List<Object> blocks(String kind) throws IOException {
+        List<Object> blocks = new ArrayList<>();
+        for (Matcher found = BLOCK.matcher(text); found.find(); ) {
+            if (found.group(2).endsWith(kind)) {
+                try (var parser = new PEMParser(
+                        new StringReader(String.join("\n", found.group(1), found.group(3), found.group(4))))) {
+                    blocks.add(parser.readObject());
+                } catch (IOException | RuntimeException e) {
+                    throw new IOException("a PEM block is truncated or malformed (%s)".formatted(e.getMessage()));
+                }
             }
-        } catch (IOException | RuntimeException e) {
-            throw new IOException("a PEM block is truncated or malformed (%s)".formatted(e.getMessage()));
         }
+        return blocks;
     }
 
     /** In their order; never empty. */
     public List<X509Certificate> certificates() throws IOException, CertificateException {
         List<X509Certificate> all = new ArrayList<>();
-        for (Object block : blocks) {
+        for (Object block : blocks("CERTIFICATE")) {
             if (block instanceof X509CertificateHolder certificate) {
                 all.add(new JcaX509CertificateConverter().getCertificate(certificate));
             }
@@ -77,21 +76,21 @@ public final class Pem {
 
     /** @param password used if the key is encrypted */
     public PrivateKey key(String password) throws IOException {
-        for (Object block : blocks) {
+        for (Object block : blocks(KEY)) {
             PrivateKeyInfo key = switch (block) {
                 case PrivateKeyInfo plain -> plain;
                 case PEMKeyPair traditional -> traditional.getPrivateKeyInfo();
                 case PKCS8EncryptedPrivateKeyInfo encrypted -> decrypt(encrypted, password);
-                case PEMEncryptedKeyPair _ ->
-                    throw new IOException(
-                            "the private key is encrypted in a legacy format; convert it with openssl pkcs8 -topk8");
                 default -> null;
             };
             if (key != null) {
                 return new JcaPEMKeyConverter().getPrivateKey(key);
             }
         }
-        throw new IOException("there is no -----BEGIN PRIVATE KEY----- in it");
+        throw new IOException(
+                text.contains("Proc-Type: 4,ENCRYPTED")
+                        ? "the private key is encrypted in a legacy format; convert it with openssl pkcs8 -topk8"
+                        : "there is no -----BEGIN PRIVATE KEY----- in it");
     }
 
     private static PrivateKeyInfo decrypt(PKCS8EncryptedPrivateKeyInfo key, String password) throws IOException {
@@ -114,7 +113,7 @@ public final class Pem {
      * @param keystore its content
      */
     public static void convertKeystore(Map<String, String> settings, String keystore) throws IOException {
-        for (Object block : new Pem(keystore.getBytes(ISO_8859_1)).blocks) {
+        for (Object block : new Pem(keystore.getBytes(ISO_8859_1)).blocks(KEY)) {
             if (block instanceof PEMKeyPair traditional) {
                 var key = new StringWriter();
                 try (var writer = new JcaPEMWriter(key)) {

@@ -6,13 +6,14 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CodingErrorAction;
 import java.util.stream.IntStream;
 import org.apache.commons.io.input.BOMInputStream;
 
 /** Decodes a text file in UTF-8, with or without a byte-order mark. Stateless. */
 public final class TextFile {
-    /** What {@link #decodeLeniently} returns for invalid bytes. */
-    static final char INVALID = '\uFFFD';
+    /** What {@link #decodeLeniently} returns for invalid bytes. Unicode reserves it for such uses. */
+    static final char INVALID = '\uFFFF';
 
     private TextFile() {}
 
@@ -27,7 +28,11 @@ public final class TextFile {
     }
 
     static String decodeLeniently(ByteBuffer bytes) throws IOException {
-        return UTF_8.decode(content(bytes)).toString();
+        return UTF_8.newDecoder()
+                .onMalformedInput(CodingErrorAction.REPLACE)
+                .replaceWith(String.valueOf(INVALID))
+                .decode(content(bytes))
+                .toString();
     }
 
     /** @throws IOException if the file has zero bytes. Text in UTF-16 has them, and would otherwise pass as UTF-8. */

@@ -59,6 +59,7 @@ final class PropertiesFileTest {
     void emptyAndMinimalFilesAreParsed() throws IOException {
         assertEquals(Map.of(), parse(new byte[0]));
         assertEquals(Map.of("a", ""), parse(new byte[] {'a'}));
+        assertEquals(Map.of("a", "\uFFFD"), parse("a=\uFFFD".getBytes(StandardCharsets.UTF_8)));
     }
 
     private Properties resolved(String text) throws IOException {

@@ -101,6 +101,8 @@ final class LoopbackIdentityProvider implements AutoCloseable {
                         200,
                         object(
                                 "issuer", issuer(),
+                                "ui_locales_supported",
+                                        List.of("en_US"), // No language tag, as with some real providers.
                                 "authorization_endpoint", issuer() + "/authorize?tenant=1",
                                 "token_endpoint", issuer() + "/token",
                                 "jwks_uri", issuer() + "/keys",
@@ -162,7 +164,8 @@ final class LoopbackIdentityProvider implements AutoCloseable {
         var access = claims(name, AUDIENCE);
         access.put("preferred_username", name);
         access.putAll(accessClaims);
-        var response = object("token_type", "Bearer", "expires_in", LIFETIME_SECONDS);
+        var response =
+                object("token_type", "Bearer", "expires_in", -1, "refresh_token", "", "scope", List.of("openid"));
         response.put("id_token", idToken.apply(sign(id)));
         response.put("access_token", sign(access));
         if (issuesRefreshTokens) {

@@ -221,9 +221,8 @@ final class OidcSignInIT {
                 refuses("azp", () -> provider.idClaims = Map.of("aud", List.of("console", "other"), "azp", "other")),
                 refuses("Expired", () -> provider.idClaims = Map.of("exp", past)),
                 refuses("signature", () -> provider.idToken = token -> token.replaceFirst(".{20}$", "A".repeat(20))),
-                refuses(
-                        "Signed ID token expected",
-                        () -> provider.idToken = token -> unsigned + "." + token.split("\\.")[1] + "."),
+                refuses("before use time", () -> provider.idClaims = Map.of("nbf", past + 7200)),
+                refuses("Unsecured", () -> provider.idToken = token -> unsigned + "." + token.split("\\.")[1] + "."),
                 refuses("has none", () -> provider.idToken = _ -> ""),
                 refuses("already expired", () -> provider.accessClaims = Map.of("exp", past)),
                 refuses("cluster rejected", () -> provider.accessClaims = Map.of("iss", "https://other.test")),

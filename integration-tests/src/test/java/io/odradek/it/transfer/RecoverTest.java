@@ -675,4 +675,16 @@ final class RecoverTest {
         own.keySet().removeIf(file -> !file.startsWith(node.home()));
         return own;
     }
+
+    @Test
+    void aRecoveryAloneAdmitsNoFurtherCertificate() throws IOException {
+        one.metadataCopy(30, metadata(topic("t", List.of(1), List.of(1))));
+        one.log("a/t-0", "t", 1000, 3);
+        Files.writeString(
+                two.config(), "listener.security.protocol.map=A:SSL, controller:SSL\n", StandardOpenOption.APPEND);
+        assertOutput(recover(all, ALL), 1, two.config() + ": This cluster was created by 0.1.0", "Set node.principal");
+
+        Files.writeString(two.config(), "node.principal=User:CN=node\n", StandardOpenOption.APPEND);
+        assertOutput(recover(all, ALL), 0, "the upgrade is finalized");
+    }
 }

@@ -54,10 +54,8 @@ import io.odradek.wire.control.backup.BackupPartRef;
 import io.odradek.wire.control.backup.BackupPartition;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.Uuid;
-import io.odradek.wire.control.metadatalog.DeletedTopicEntry;
 import io.odradek.wire.control.metadatalog.MetadataBatch;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
-import io.odradek.wire.control.metadatalog.NumberEntry;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.OffsetCommitKey;
 import io.odradek.wire.coordinator.OffsetCommitValue;
@@ -702,32 +700,37 @@ final class RestoreTest {
     @Test
     void aRestoreFinalizesTheUpgrade() throws IOException {
         publish(index(20, 2).addRecords(ImageRecords.feature("security.version", 1)), BackupKey.COMPLETE);
-        var _ = restore(0, "");
+        var _ = restore(0, "the upgrade is finalized");
         assertEquals(ClusterLevel.LATEST, image(5).level());
         assertFalse(image(5).features().containsKey("security.version"));
     }
 
     @Test
-    void withoutBackupsAControllersMetadataLogShowsThePurge() throws IOException {
+    void withoutBackupsAControllersMetadataLogShowsThatTheTopicIsGone() throws IOException {
         String erase = "--erase=" + KafkaUuid.print(TOPIC);
         backup(1, "shows that this topic was purged", erase, "--source=old-store");
+        var _ = restore(0, "is restored", "--copy");
+        String both = "--source=old-store," + BucketLayout.of(image(5)).root();
+        backup(1, "shows that this topic was purged", erase, both);
 
-        var purge = DeletedTopicEntry.newBuilder()
-                .setTopicId(Uuids.toProto(TOPIC))
-                .setPurgedMs(NumberEntry.newBuilder().setValue(1));
+        // As after the deletion of the topic, or a restore from a backup that no longer had it.
+        Path log = root.resolve("5a").resolve(NodeFiles.METADATA_LOG);
+        TransferSteps.delete(log);
         new OfflineQuorumStore()
                 .create(
-                        Files.createDirectories(root.resolve("5a").resolve(NodeFiles.METADATA_LOG)),
+                        Files.createDirectories(log),
                         new OfflineQuorum.Snapshot(
-                                "history",
-                                1,
-                                1,
-                                List.of(),
-                                List.of(MetadataRecord.newBuilder()
-                                        .setDeletedTopic(purge)
-                                        .build())));
-        backup(1, "The clusters [old-store] have objects", erase);
-        backup(0, "objects of old-store", erase, "--source=old-store");
+                                "history", 1, 1, List.of(), List.of(ImageRecords.feature(TieringImage.FEATURE, 1))));
+        backup(1, "have objects", erase);
+        backup(0, "objects of old-store", erase, both);
         assertEquals(List.of(), store.list(OLD.topic(TOPIC), "").join().entries());
+    }
+
+    @Test
+    void aRestoreAloneAdmitsNoFurtherCertificate() throws IOException {
+        configure("listener.security.protocol.map=CONTROLLER:SSL");
+        assertRefused("Set node.principal");
+        publish(index(20, 2).addRecords(ImageRecords.feature("security.version", 1)), BackupKey.COMPLETE);
+        var _ = restore(0, "is restored");
     }
 }

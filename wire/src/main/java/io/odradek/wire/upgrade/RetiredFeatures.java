@@ -15,6 +15,10 @@ public final class RetiredFeatures {
     static final String STORAGE = "storage.version";
     static final String MIRROR = "mirror.version";
 
+    /** For the report of a command that uses {@link #finalized}. */
+    public static final String FINALIZED =
+            "the upgrade is finalized, so every node must run this version: 0.5.0 no longer starts on this cluster";
+
     private record Retired(String name, int level, Predicate<MetadataRecord> isNeededBy) {}
 
     private static final List<Retired> ALL = List.of(

@@ -47,6 +47,9 @@ final class PemTest {
             ("\uFEFFBag Attributes\n" + plain.replace(CERTIFICATE, "\n\nsubject=CN=a\n" + CERTIFICATE) + "\n")
                     .replace("\n", "\r\n"),
             "-----BEGIN DH PARAMETERS-----\nMAYCARcCAQI=\n-----END DH PARAMETERS-----\n" + plain,
+            "# It begins with -----BEGIN PRIVATE KEY-----.\n" + plain
+                    + text("other.pem").replaceAll("(?m)^", "# "),
+            plain + plain.substring(second, second + 100),
             plain.replace('\n', ' '),
             plain.replace("\n", "\n\n  ")
         }) {

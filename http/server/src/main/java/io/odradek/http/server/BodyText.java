@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.input.BOMInputStream;
 import org.eclipse.jetty.http.HttpField;
 import org.jspecify.annotations.Nullable;
@@ -23,14 +24,15 @@ final class BodyText {
         if (body.length > 0 && body[0] == GZIP_FIRST_BYTE) {
             throw new HttpError(400, "The request body is gzip data; send the header 'Content-Encoding: gzip'.");
         }
-        Charset charset = declaredCharset(contentType);
-        ByteBuffer in;
-        try (var unmarked = BOMInputStream.builder()
+        ByteOrderMark mark;
+        try (var in = BOMInputStream.builder()
                 .setInputStream(new ByteArrayInputStream(body))
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
                 .get()) {
-            int start = unmarked.hasBOM() ? unmarked.getBOM().length() : 0;
-            in = ByteBuffer.wrap(body, start, body.length - start);
+            mark = in.getBOM();
         }
+        Charset charset = mark == null ? declaredCharset(contentType) : Charset.forName(mark.getCharsetName());
+        ByteBuffer in = ByteBuffer.wrap(body).position(mark == null ? 0 : mark.length());
         try {
             return charset.newDecoder().decode(in).toString();
         } catch (CharacterCodingException e) {
@@ -50,7 +52,9 @@ final class BodyText {
 
     private static Charset declaredCharset(@Nullable String contentType) {
         Map<String, String> parameters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        HttpField.getValueParameters(contentType, parameters);
+        if (contentType != null) {
+            MediaTypes.parse("Content-Type", contentType, value -> HttpField.getValueParameters(value, parameters));
+        }
         String name = Objects.requireNonNullElse(parameters.get("charset"), "UTF-8");
         try {
             return Charset.forName(name);

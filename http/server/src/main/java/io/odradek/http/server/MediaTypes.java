@@ -2,6 +2,9 @@ package io.odradek.http.server;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.QuotedQualityCSV;
 import org.eclipse.jetty.http.QuotedQualityCSV.QualityValue;
@@ -17,13 +20,17 @@ final class MediaTypes {
         }
     }
 
+    private static final Pattern SPACED_EQUALS = Pattern.compile(" ?= ?");
+
     private MediaTypes() {}
 
     /** The offered type that the client prefers. Among equals, one that it names beats one that a wildcard covers. */
     static String negotiate(List<String> acceptHeaders, List<String> offered) {
-        var accept = new QuotedQualityCSV();
-        acceptHeaders.forEach(accept::addValue);
-        List<QualityValue> ranges = accept.getQualityValues();
+        List<QualityValue> ranges = parse("Accept", String.join(",", acceptHeaders), value -> {
+            var accept = new QuotedQualityCSV();
+            accept.addValue(value);
+            return accept.getQualityValues();
+        });
         if (ranges.isEmpty()) {
             return offered.getFirst();
         }
@@ -48,7 +55,7 @@ final class MediaTypes {
         if (contentType == null || contentType.isBlank()) {
             return consumed.getFirst();
         }
-        String type = withoutParameters(contentType);
+        String type = parse("Content-Type", contentType, MediaTypes::withoutParameters);
         if (!consumed.contains(type)) {
             String origin = type.equals("application/x-www-form-urlencoded") ? ", which is curl's default," : "";
             throw new HttpError(
@@ -58,6 +65,15 @@ final class MediaTypes {
                             + String.join(", ", consumed) + ".");
         }
         return type;
+    }
+
+    /** Applies one of Jetty's parsers to a header's value. They refuse the spaces that people type around an equals sign. */
+    static <T> T parse(String header, String value, Function<String, T> parser) {
+        try {
+            return parser.apply(SPACED_EQUALS.matcher(value).replaceAll("="));
+        } catch (IllegalArgumentException _) {
+            throw new HttpError(400, "The header " + header + " is malformed: " + HttpError.quote(value) + ".");
+        }
     }
 
     /** The most specific range that covers the type decides. */
@@ -82,6 +98,8 @@ final class MediaTypes {
     }
 
     private static String withoutParameters(String mediaType) {
-        return HttpField.stripParameters(mediaType).strip().toLowerCase(Locale.ROOT);
+        return Objects.toString(HttpField.stripParameters(mediaType), "")
+                .strip()
+                .toLowerCase(Locale.ROOT);
     }
 }

@@ -52,7 +52,7 @@ public final class RequestBody {
         return readAll(open(true));
     }
 
-    /** The whole body, decoded by its declared charset, or else as UTF-8. */
+    /** The whole body, decoded by its byte order mark, else by its declared charset, else as UTF-8. */
     public String text() throws IOException {
         return BodyText.decode(bytes(), request.getHeaders().get("Content-Type"));
     }

@@ -3,6 +3,7 @@ package io.odradek.http.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -10,7 +11,9 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -27,12 +30,13 @@ class RequestBodyTest {
     @Test
     void byteOrderMarksAndDeclaredCharsetsAreHonoured() {
         String marked = (char) 0xFEFF + BODY + "\r\n";
-        assertEquals(BODY, post(marked.getBytes(UTF_8)).text());
-        byte[] wide = marked.getBytes(StandardCharsets.UTF_16LE);
-        assertEquals(
-                BODY,
-                post(wide, "Content-Type", "application/json; charset=UTF-16").text());
-        post(wide).assertError(400, "not valid UTF-8 at byte 0");
+        for (var charset : List.of(UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            assertEquals(
+                    BODY,
+                    post(marked.getBytes(charset), "Content-Type", "application/json; charset=latin1")
+                            .text(),
+                    charset.name());
+        }
         byte[] latin = BODY.getBytes(StandardCharsets.ISO_8859_1);
         assertEquals(
                 BODY,
@@ -180,5 +184,28 @@ class RequestBodyTest {
             gzip.write(data);
         }
         return out.toByteArray();
+    }
+
+    @Test
+    void noMediaTypeCausesAServerError() {
+        byte[] body = BODY.getBytes(UTF_8);
+        assertEquals(
+                BODY,
+                post(body, "Content-Type", "application/json; charset = utf-8", "Accept", "*/*; q = 0.5")
+                        .text());
+        List<String> parts =
+                List.of("application/json", "*/*", ";", ",", " ", "=", "\"", "\\", "q", "charset", "utf-8", "0.5");
+        var random = new Random(1);
+        for (int i = 0; i < 600; i++) {
+            String value = String.join(
+                    "",
+                    random.ints(1 + i % 7, 0, parts.size()).mapToObj(parts::get).toList());
+            String header = i % 2 == 0 ? "Accept" : "Content-Type";
+            assertTrue(
+                    post(body, header, i % 4 < 2 ? value : "application/json;" + value)
+                                    .status()
+                            < 500,
+                    header + ": " + value);
+        }
     }
 }

@@ -17,13 +17,14 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
-import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /** Describes and alters the dynamic configs of topics, brokers and groups. */
@@ -126,8 +127,7 @@ final class ConfigActions {
             case BROKERS, BROKER_LOGGERS ->
                 admin.describeCluster().nodes().get().stream()
                         .anyMatch(node -> node.idString().equals(name));
-            case GROUPS ->
-                groups().contains(name) || configured(ConfigResource.Type.GROUP).contains(name);
+            case GROUPS -> groups().contains(name);
             case CLIENT_METRICS ->
                 configured(ConfigResource.Type.CLIENT_METRICS).contains(name);
             case USERS, CLIENTS, IPS -> true;
@@ -143,7 +143,8 @@ final class ConfigActions {
                                 ? ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG
                                 : ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG;
                     case BROKER_LOGGER -> ConfigEntry.ConfigSource.DYNAMIC_BROKER_LOGGER_CONFIG;
-                    default -> ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG;
+                    case CLIENT_METRICS -> ConfigEntry.ConfigSource.DYNAMIC_CLIENT_METRICS_CONFIG;
+                    case GROUP, UNKNOWN -> ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG;
                 };
     }
 
@@ -179,11 +180,19 @@ final class ConfigActions {
         };
     }
 
+    /** Also those that have only configs, if the brokers can list them. */
     private List<String> groups() throws ExecutionException, InterruptedException {
-        return admin.listGroups().all().get().stream()
-                .map(GroupListing::groupId)
-                .sorted()
-                .toList();
+        var names = new TreeSet<String>();
+        admin.listGroups().all().get().forEach(group -> names.add(group.groupId()));
+        try {
+            names.addAll(configured(ConfigResource.Type.GROUP));
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof UnsupportedVersionException
+                    || e.getCause() instanceof ClusterAuthorizationException)) {
+                throw e;
+            }
+        }
+        return List.copyOf(names);
     }
 
     private List<String> configured(ConfigResource.Type type) throws ExecutionException, InterruptedException {

@@ -85,6 +85,10 @@ record ConsoleConsumerLoop(
             err.printf(
                     "Skipping the record at %s-%d offset %d, which cannot be formatted: %s%n",
                     record.topic(), record.partition(), record.offset(), Launcher.errorMessage(e));
+        } catch (LinkageError e) {
+            // The formatter's class path is at fault, not the record.
+            rewind(polled, record, true);
+            throw e;
         }
     }
 

@@ -44,7 +44,7 @@ final class OffsetCsv {
         Map<String, Map<TopicPartition, Long>> plans = new HashMap<>();
         try (CSVParser parser = CSVParser.parse(text, FORMAT)) {
             for (CSVRecord row : parser) {
-                List<String> fields = row.toList();
+                List<String> fields = row.stream().map(String::strip).toList();
                 if (!fields.equals(List.of("")) && !add(fields, defaultGroup, plans)) {
                     throw new CommandException("--from-file: line %d, '%s', is not of the form %s"
                             .formatted(

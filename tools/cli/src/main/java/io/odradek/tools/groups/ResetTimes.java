@@ -12,8 +12,11 @@ final class ResetTimes {
 
     /** Returns epoch milliseconds; a time without an offset is UTC. */
     static long dateTime(String text) {
-        return TypedTime.parse(text)
+        // ISO 8601 and Apache Kafka accept this for the end of a day.
+        String plain = text.replace("T24:00:00", "T00:00:00");
+        return TypedTime.parse(plain)
                 .flatMap(TypedTime::epochMs)
+                .map(ms -> plain.equals(text) ? ms : ms + Duration.ofDays(1).toMillis())
                 .orElseThrow(() -> new CommandException(
                         "--to-datetime '%s' is not of the form YYYY-MM-DDThh:mm:ss.sss; an offset such as Z or +02:00 may follow (UTC without one)"
                                 .formatted(text)));

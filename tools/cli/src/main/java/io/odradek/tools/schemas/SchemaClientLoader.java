@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SchemaClientLoader {
     /** The client's libraries that nodes use too, and that are therefore in {@code libs}. */
-    private static final String[] SHARED_JARS = {"caffeine-", "protobuf-java-", "proto-google-common-protos-", "re2j-"};
+    private static final String[] SHARED_JARS = {"protobuf-java-", "proto-google-common-protos-", "re2j-"};
 
     private static @Nullable IsolatedClassLoader instance;
 
@@ -45,7 +45,7 @@ public final class SchemaClientLoader {
                             IsolatedClassLoader.urls(
                                     IsolatedClassLoader.jars(disk, libs.resolve("schemas")),
                                     IsolatedClassLoader.jars(disk, libs, SHARED_JARS)),
-                            List.of("io.odradek.common.", "org.slf4j."),
+                            List.of("io.odradek.common.", "com.github.benmanes.caffeine.", "org.slf4j."),
                             ClassLoader.getPlatformClassLoader());
         }
         return instance;

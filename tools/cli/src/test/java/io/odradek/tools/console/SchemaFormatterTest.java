@@ -87,6 +87,20 @@ final class SchemaFormatterTest {
         var loop = new ConsoleConsumerLoop(failing, formatter(true, Map.of()), output, errors, 4, -1, false);
         assertThrows(SchemaClientException.class, () -> loop.run(() -> {}));
         assertEquals(2, failing.position(PARTITION));
+
+        var unlinked = consumerOf("1#a", "1#b");
+        var broken = new ConsoleConsumerLoop(
+                unlinked,
+                (_, _) -> {
+                    throw new NoClassDefFoundError();
+                },
+                output,
+                errors,
+                2,
+                -1,
+                true);
+        assertThrows(NoClassDefFoundError.class, () -> broken.run(() -> {}));
+        assertEquals(0, unlinked.position(PARTITION));
     }
 
     private static MockConsumer<byte[], byte[]> consumerOf(String... values) {

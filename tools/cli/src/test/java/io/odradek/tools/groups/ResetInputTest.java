@@ -60,6 +60,7 @@ final class ResetInputTest {
         long midnight = 1_577_836_800_000L;
         assertEquals(midnight, ResetTimes.dateTime("2020-01-01T00:00:00.000"));
         assertEquals(midnight, ResetTimes.dateTime("2020-01-01T00:00:00"));
+        assertEquals(midnight, ResetTimes.dateTime("2019-12-31T24:00:00.000"));
         assertEquals(midnight + 5, ResetTimes.dateTime("2020-01-01T00:00:00.005Z"));
         for (String offset : List.of("+02", "+0200", "+02:00")) {
             assertEquals(midnight, ResetTimes.dateTime("2020-01-01T02:00:00.000" + offset), offset);

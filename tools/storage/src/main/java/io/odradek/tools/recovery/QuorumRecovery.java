@@ -109,6 +109,14 @@ public final class QuorumRecovery {
                     new RecoveryPlan.Options(!options.nodes().isEmpty(), options.adopted(), options.trustMetadata()),
                     controller,
                     quorum);
+            for (StoppedNode node : nodes) {
+                plan.admissionRefusal(
+                                node.storage().controllerListener(),
+                                key -> node.properties().getProperty(key, ""))
+                        .ifPresent(refusal -> {
+                            throw new CommandException(node.config() + ": " + refusal);
+                        });
+            }
             new RecoveryReport(out, plan).print(participants.keySet(), options.dryRun());
             if (!options.acceptLoss()) {
                 requireNoLoss(plan);

@@ -6,7 +6,6 @@ import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.metadata.Uuid;
-import io.odradek.wire.control.metadatalog.DeletedTopicEntry;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -21,7 +20,7 @@ import java.util.function.Supplier;
  */
 record AbandonedCopies(BackupCatalog catalog, PrintWriter out) {
     /**
-     * Erases nothing unless the topic is known to be purged, and every cluster that may still use it is named as gone. A cluster
+     * Erases nothing unless a backup shows the topic's purge or this node's cluster lacks it, and every cluster that may still use it is named as gone. A cluster
      * that uses the topic has at least its manifests, even if it reads the records from another's directory.
      *
      * @param gone the clusters whose copies to erase, as {@code restore --list} shows them
@@ -46,7 +45,7 @@ record AbandonedCopies(BackupCatalog catalog, PrintWriter out) {
         }
         if (holders.isEmpty()) {
             out.println("No cluster without a recent backup has objects of this topic.");
-        } else if (!wasPurged && !isPurged(id, localMetadata.get())) {
+        } else if (!wasPurged && !lacks(localMetadata.get(), id)) {
             throw new CommandException(
                     "Neither a backup nor this node's metadata log shows that this topic was purged, so the clusters %s may still use it, and nothing was erased. Purge it with kafka-topics.sh --purge, and repeat this on a controller, or after the next backup."
                             .formatted(holders));
@@ -58,16 +57,13 @@ record AbandonedCopies(BackupCatalog catalog, PrintWriter out) {
         holders.forEach(name -> out.printf("Erased %d objects of %s.%n", empty(name + "/" + topic), name));
     }
 
-    /** A mirror or a recovery may have brought a purged topic's id back. */
-    private static boolean isPurged(Uuid topicId, List<MetadataRecord> metadata) {
-        List<DeletedTopicEntry> entries = metadata.stream()
-                .map(MetadataRecord::getDeletedTopic)
-                .filter(entry -> entry.getTopicId().equals(topicId))
-                .toList();
-        return entries.stream().anyMatch(DeletedTopicEntry::hasPurgedMs)
-                && entries.stream().noneMatch(DeletedTopicEntry::hasDeletion)
+    /** Whether the cluster is known to have the topic neither in use nor retained. It may never have had it, if it was restored later. */
+    private static boolean lacks(List<MetadataRecord> metadata, Uuid topicId) {
+        return !metadata.isEmpty()
                 && metadata.stream()
-                        .noneMatch(record -> record.getTopic().getTopicId().equals(topicId));
+                        .noneMatch(record -> record.getTopic().getTopicId().equals(topicId)
+                                || (record.getDeletedTopic().hasDeletion()
+                                        && record.getDeletedTopic().getTopicId().equals(topicId)));
     }
 
     /** A running cluster may read the objects of any that it descends from. */

@@ -14,6 +14,7 @@ import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.offline.OfflineController;
 import io.odradek.wire.offline.OfflineQuorum;
+import io.odradek.wire.upgrade.CertificateAdmission;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
@@ -81,6 +82,13 @@ public final class ClusterRestore implements AutoCloseable {
         List<String> notes = new ArrayList<>();
         VerifiedBackup backup = choose(local, options, notes);
         requireAuthorizer(backup.index(), options);
+        for (TargetNode node : nodes) {
+            CertificateAdmission.offlineRefusal(
+                            backup.index().getRecordsList(), node.storage().controllerListener(), node::get)
+                    .ifPresent(refusal -> {
+                        throw new CommandException(node.config() + ": " + refusal);
+                    });
+        }
         List<MetadataRecord> secrets =
                 options.withoutSecrets() ? List.of() : backup.secrets(first.get("remote.log.backup.secret"));
         var plan = new RestorePlan(

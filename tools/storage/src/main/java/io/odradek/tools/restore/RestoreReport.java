@@ -5,9 +5,11 @@ import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.common.text.TerminalText;
 import io.odradek.log.remote.RemoteLogRestore;
 import io.odradek.tools.cli.TablePrinter;
+import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.backup.BackupKey;
 import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
+import io.odradek.wire.upgrade.RetiredFeatures;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -188,6 +190,9 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
                         && !plan.backup().hasCopyOf(topic.name()))) {
             notes.add(
                     "_schemas comes back empty: import the schemas with their ids, or the restored records cannot be decoded");
+        }
+        if (ClusterLevel.of(plan.backup().index().getRecordsList()) < ClusterLevel.LATEST) {
+            notes.add(RetiredFeatures.FINALIZED);
         }
         if (plan.options().takeOver()) {
             notes.add("the new cluster deletes the objects and backups of %s: that cluster must never run again"

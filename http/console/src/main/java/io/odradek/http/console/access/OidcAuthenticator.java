@@ -110,9 +110,13 @@ public final class OidcAuthenticator implements SessionAuthenticator {
                             .formatted(response.text("error"), response.text("error_description"))
                             .strip());
         }
+        if (response.exact("code").isBlank()) {
+            throw new HttpError(400, "The identity provider's response has no code: sign in again.");
+        }
         long issuedMs = clockMs.getAsLong();
         OidcTokens tokens = provider.redeem(response.name("code"), attempt);
-        String subject = provider.validator().subject(tokens.id(), attempt.nonce());
+        String subject =
+                provider.validator().subject(tokens.id(), attempt.nonce().getValue());
         if (tokens.lifetimeMs() <= 0) {
             throw new HttpError(
                     401, "The identity provider's access token has already expired: check its clock and this node's.");

@@ -3,8 +3,10 @@ package io.odradek.http.console.access;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,9 +16,12 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.util.Objects;
+import java.util.Set;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
+import net.minidev.json.JSONObject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,5 +91,14 @@ final class OidcHttpClient {
         } finally {
             connection.disconnect();
         }
+    }
+
+    /** The named fields of a response, unless they are empty. The library would refuse it for a provider's quirk in any other. */
+    static JSONObject fields(String json, Set<String> names) throws ParseException {
+        JSONObject object = JSONObjectUtils.parse(json);
+        object.entrySet()
+                .removeIf(field -> !names.contains(field.getKey())
+                        || Objects.toString(field.getValue(), "").isBlank());
+        return object;
     }
 }

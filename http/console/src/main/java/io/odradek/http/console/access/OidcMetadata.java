@@ -5,6 +5,7 @@ import com.nimbusds.oauth2.sdk.as.AuthorizationServerMetadata;
 import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
 import java.net.URI;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,15 @@ record OidcMetadata(
         @Nullable URI endSession,
         boolean secretInForm) {
 
+    private static final Set<String> USED = Set.of(
+            "issuer",
+            "authorization_endpoint",
+            "token_endpoint",
+            "jwks_uri",
+            "revocation_endpoint",
+            "end_session_endpoint",
+            "token_endpoint_auth_methods_supported");
+
     static URI location(String issuer) {
         return URI.create(withoutFinalSlash(issuer) + "/.well-known/openid-configuration");
     }
@@ -30,7 +40,7 @@ record OidcMetadata(
      * @param expectedIssuer must be the document's issuer, apart from a final slash
      */
     static OidcMetadata parse(String json, String expectedIssuer) throws ParseException {
-        var document = AuthorizationServerMetadata.parse(json);
+        var document = AuthorizationServerMetadata.parse(OidcHttpClient.fields(json, USED));
         String issuer = document.getIssuer().getValue();
         if (!withoutFinalSlash(issuer).equals(withoutFinalSlash(expectedIssuer))) {
             throw new ParseException("it names the issuer '%.200s'".formatted(issuer));

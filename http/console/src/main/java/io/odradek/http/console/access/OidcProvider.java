@@ -43,6 +43,9 @@ final class OidcProvider {
     private static final long DISCOVERY_MAX_AGE_MS = 3_600_000;
     private static final long DISCOVERY_BACKOFF_MS = 2_000;
 
+    private static final Set<String> TOKEN_FIELDS =
+            Set.of("access_token", "token_type", "expires_in", "refresh_token", "id_token");
+
     private record Discovered(OidcMetadata metadata, IdTokenValidator validator) {}
 
     private final OidcSettings settings;
@@ -136,7 +139,11 @@ final class OidcProvider {
                 throw refusal(response);
             }
             response.ensureStatusCode(HTTPResponse.SC_OK);
-            return OidcTokens.of(AccessTokenResponse.parse(JSONObjectUtils.parse(response.getBody())), Instant.now());
+            var fields = OidcHttpClient.fields(response.getBody(), TOKEN_FIELDS);
+            // Some providers write -1 for a token that does not expire.
+            fields.computeIfPresent(
+                    "expires_in", (_, seconds) -> seconds.toString().matches("\\d{1,9}") ? seconds : null);
+            return OidcTokens.of(AccessTokenResponse.parse(fields), Instant.now());
         } catch (IOException | ParseException | java.text.ParseException e) {
             throw new HttpError(
                     502, "The identity provider's token endpoint failed (%s): try again.".formatted(e.getMessage()));

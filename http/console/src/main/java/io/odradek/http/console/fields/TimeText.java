@@ -32,6 +32,8 @@ record TimeText(
         }
         boolean isMonth = MONTH.matcher(text).matches();
         return TypedTime.parse(isMonth ? text + "-01" : text)
+                // An id such as 2030-01-31-0001 is no day with an offset.
+                .filter(typed -> typed.time() != null || typed.offset() == null)
                 .map(typed -> of(typed, isMonth))
                 .orElse(null);
     }
@@ -40,7 +42,7 @@ record TimeText(
         LocalDate day = Objects.requireNonNullElse(typed.date(), LocalDate.EPOCH);
         var midnight = BigDecimal.valueOf(day.toEpochDay() * DAY_SECONDS);
         if (typed.time() == null) {
-            return new TimeText(true, midnight, DAY_SECONDS * (isMonth ? day.lengthOfMonth() : 1), typed.offset());
+            return new TimeText(true, midnight, DAY_SECONDS * (isMonth ? day.lengthOfMonth() : 1), null);
         }
         return new TimeText(
                 typed.date() != null,

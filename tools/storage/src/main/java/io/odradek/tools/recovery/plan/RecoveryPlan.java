@@ -3,6 +3,7 @@ package io.odradek.tools.recovery.plan;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.tools.transfer.plan.TransferFindings;
+import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
 import io.odradek.wire.control.metadata.ClusterRecord;
 import io.odradek.wire.control.metadata.FeatureRecord;
@@ -16,6 +17,7 @@ import io.odradek.wire.control.recovery.RecoveryState;
 import io.odradek.wire.offline.OfflineController;
 import io.odradek.wire.offline.OfflineQuorum;
 import io.odradek.wire.offline.RecoveryGeneration;
+import io.odradek.wire.upgrade.CertificateAdmission;
 import io.odradek.wire.upgrade.RetiredFeatures;
 import java.util.Arrays;
 import java.util.Collection;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -124,6 +127,9 @@ public final class RecoveryPlan {
         metadata.accept(MetadataRecord.newBuilder()
                 .setCluster(ClusterRecord.newBuilder().setClusterId(clusterId))
                 .build());
+        if (base.exists() && ClusterLevel.of(base.records()) < ClusterLevel.LATEST) {
+            findings.notes().add(RetiredFeatures.FINALIZED);
+        }
         // The previous release would ignore the gaps in offsets, so it must not start on this metadata.
         RetiredFeatures.finalized(base.exists() ? base.records() : quorum.defaultFeatures())
                 .forEach(metadata::accept);
@@ -230,6 +236,13 @@ public final class RecoveryPlan {
     /** Whether surviving SCRAM credentials or delegation tokens are left out, because they may have been revoked. */
     public boolean withholdsCredentials() {
         return base.records().stream().anyMatch(safeguards::withholds);
+    }
+
+    /** See {@link CertificateAdmission#offlineRefusal}. */
+    public Optional<String> admissionRefusal(String listener, UnaryOperator<String> settings) {
+        return base.exists()
+                ? CertificateAdmission.offlineRefusal(base.records(), listener, settings)
+                : Optional.empty();
     }
 
     /** Names the cluster's backup; empty if it has none. */
