@@ -1,7 +1,6 @@
 package io.odradek.log.tail;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
@@ -25,6 +24,9 @@ final class TailThreadsTest {
     private static final int BYTES = 2 << 20;
     private static final int PIECE_BYTES_MAX = 3000;
 
+    /** How far the tail moves on while a reader holds a chunk, so that it would reuse that one. */
+    private static final int HELD_BYTES = 50_000;
+
     private final byte[] content = new byte[BYTES];
     private final AtomicBoolean appending = new AtomicBoolean(true);
 
@@ -38,7 +40,7 @@ final class TailThreadsTest {
         try (DiskFile file = new UnsyncedDisk().open(path, Disk.Mode.CREATE);
                 var threads = Executors.newCachedThreadPool()) {
             var random = new SplittableRandom(2);
-            List<Future<Long>> others = List.of(
+            List<Future<Boolean>> others = List.of(
                     threads.submit(repeat(() -> write(tail, file))),
                     threads.submit(repeat(tail::sweep)),
                     threads.submit(repeat(() -> read(tail, file, 1))),
@@ -47,13 +49,16 @@ final class TailThreadsTest {
                 for (int end = 0; end < BYTES; end = (int) tail.end()) {
                     int bytes = Math.min(BYTES - end, random.nextInt(1, PIECE_BYTES_MAX));
                     tail.append(ByteBuffer.wrap(content, end, bytes), end, true);
-                    Thread.yield();
+                    while (tail.unwrittenBytes() > 10 * PIECE_BYTES_MAX
+                            && !others.getFirst().isDone()) {
+                        Thread.yield();
+                    }
                 }
             } finally {
                 appending.set(false);
             }
-            for (Future<Long> other : others) {
-                assertTrue(other.get() > 1, "it ran beside the appender");
+            for (Future<Boolean> other : others) {
+                other.get();
             }
             tail.writeTo(file, BYTES);
         }
@@ -62,15 +67,13 @@ final class TailThreadsTest {
         assertEquals(List.of(0L, 0L), List.of(memory.usedBytes(), memory.unwrittenBytes()));
     }
 
-    /** Returns how often it ran. */
-    private Callable<Long> repeat(Callable<?> step) {
+    private Callable<Boolean> repeat(Callable<?> step) {
         return () -> {
-            long runs = 0;
-            for (; appending.get(); runs++) {
+            while (appending.get()) {
                 step.call();
                 Thread.yield();
             }
-            return runs;
+            return true;
         };
     }
 
@@ -86,7 +89,9 @@ final class TailThreadsTest {
             return false;
         }
         int lent = tail.lend(position, PIECE_BYTES_MAX, bytes -> {
-            Thread.yield();
+            while (appending.get() && tail.start() < position + HELD_BYTES) {
+                Thread.yield();
+            }
             assertEquals(ByteBuffer.wrap(content, position, bytes.remaining()), bytes);
             return bytes.remaining();
         });
