@@ -15,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,7 +52,7 @@ final class TailThreadsTest {
                     tail.append(ByteBuffer.wrap(content, end, bytes), end, true);
                     while (tail.unwrittenBytes() > 10 * PIECE_BYTES_MAX
                             && !others.getFirst().isDone()) {
-                        Thread.yield();
+                        LockSupport.parkNanos(1);
                     }
                 }
             } finally {
@@ -71,7 +72,7 @@ final class TailThreadsTest {
         return () -> {
             while (appending.get()) {
                 step.call();
-                Thread.yield();
+                LockSupport.parkNanos(1);
             }
             return true;
         };
@@ -90,7 +91,7 @@ final class TailThreadsTest {
         }
         int lent = tail.lend(position, PIECE_BYTES_MAX, bytes -> {
             while (appending.get() && tail.start() < position + HELD_BYTES) {
-                Thread.yield();
+                LockSupport.parkNanos(1);
             }
             assertEquals(ByteBuffer.wrap(content, position, bytes.remaining()), bytes);
             return bytes.remaining();
