@@ -101,6 +101,9 @@ final class RandomCommandsTest {
                 if (wasDraining && harness.state.electionsDue()) {
                     runAndCheck(() -> harness.run(ControllerState.electMissingLeaders()));
                 }
+                // Brokers report as soon as they see a partition without a leader, whichever command has left it so.
+                harness.last.clear();
+                runAndCheck(harness::reportLeaderless);
                 assertEligibleReplicasAreElected(harness.image());
             }
             expireAllSessions();
