@@ -38,8 +38,7 @@ final class ActiveParts implements ReplicaActivity {
             TopicTraffic traffic,
             ProducerLimit producers,
             CachedTailEstimator tail,
-            PartitionFetchWatchers watches,
-            IsrStanding standing) {}
+            PartitionFetchWatchers watches) {}
 
     /** @param onFlushed called after each completed fsync */
     ActiveParts(
@@ -87,18 +86,7 @@ final class ActiveParts implements ReplicaActivity {
         this.leader = add(new LeaderAppender(
                 host, access, context, maintenance, shared, traffic, tail, producers, acks, transactions, leadership));
         this.follower = add(new FollowerAppender(
-                host,
-                access,
-                context,
-                maintenance,
-                shared,
-                traffic,
-                tail,
-                producers,
-                flushes,
-                deleter,
-                acks,
-                owner.standing));
+                host, access, context, maintenance, shared, traffic, tail, producers, flushes, deleter, acks));
     }
 
     private AppendOutcome appendInternal(ByteBuffer batch, int bytesMax) throws LogException {

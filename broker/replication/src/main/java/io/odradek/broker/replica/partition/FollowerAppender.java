@@ -39,7 +39,6 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
     private final FlushSchedule flushes;
     private final RecordDeleter deleter;
     private final PendingAcks acks;
-    private final IsrStanding standing;
     private final PartitionKey key;
     private final PartitionLog log;
     private final PartitionReplica replica;
@@ -60,9 +59,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
             ProducerLimit producers,
             FlushSchedule flushes,
             RecordDeleter deleter,
-            PendingAcks acks,
-            IsrStanding standing) {
-        this.standing = standing;
+            PendingAcks acks) {
         this.host = host;
         this.access = access;
         this.context = context;
@@ -100,7 +97,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
 
     /** Whether its fetches count against the follower replication quota, if one is set. */
     public boolean isThrottled() {
-        return throttled && !standing.isInSync();
+        return throttled && !host.isInSync();
     }
 
     /** The log end offset that a follower reports as its progress. */
@@ -267,7 +264,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
      * may. The tombstones and markers for its records may be gone. The caller must then empty the log.
      */
     public boolean missedCompaction(long cleanedByAll) {
-        return standing.mayBeOutdated(log.logStartOffset() == log.logEndOffset()) && log.logEndOffset() < cleanedByAll;
+        return host.mayBeOutdated(log.logStartOffset() == log.logEndOffset()) && log.logEndOffset() < cleanedByAll;
     }
 
     /** Whether no quota is configured, and the log has what the leader has committed. */

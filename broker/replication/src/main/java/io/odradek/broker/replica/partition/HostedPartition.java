@@ -73,7 +73,6 @@ public final class HostedPartition extends ManagedReplica
     private final TopicTraffic traffic;
     private final PartitionFetchWatchers watches;
     private final ProducerLimit producers;
-    private final IsrStanding standing = new IsrStanding();
     private ReplicaActivity activity = ReplicaActivity.Idle.IDLE;
 
     /** Outlives the parts if consumers would otherwise read many cached records as if they were cold. */
@@ -219,7 +218,7 @@ public final class HostedPartition extends ManagedReplica
         if (tail == null) {
             tail = new CachedTailEstimator(shared.recentWriteWindow());
         }
-        var owner = new ActiveParts.Owner(this, access, traffic, producers, tail, watches, standing);
+        var owner = new ActiveParts.Owner(this, access, traffic, producers, tail, watches);
         var parts = new ActiveParts(owner, context, maintenance, shared, this::onFlushed);
         activity = parts;
         if (!isClosed()) {
@@ -297,7 +296,7 @@ public final class HostedPartition extends ManagedReplica
         Invariants.check(phase != Phase.NEW, "a replica gets a role only after it has started");
         PartitionReplica.RoleChange roleChange = replica.apply(image, required, context.now());
         if (roleChange != PartitionReplica.RoleChange.NONE
-                && standing.update(image.isr().contains(context.rules().brokerId()))) {
+                && updateInSync(image.isr().contains(context.rules().brokerId()))) {
             watches.wakeConsumers();
         }
         if (roleChange == PartitionReplica.RoleChange.NEW_EPOCH) {

@@ -14,10 +14,10 @@ public abstract class ManagedReplica {
         TICKS(2),
         CHECKPOINT(4);
 
-        private final int bit;
+        private final byte bit;
 
         Queue(int bit) {
-            this.bit = bit;
+            this.bit = (byte) bit;
         }
     }
 
@@ -32,24 +32,43 @@ public abstract class ManagedReplica {
     Files files = Files.CLOSED;
 
     /** A bit for each {@link Queue}. It saves a lookup at each append. */
-    private int queues;
+    private byte queues;
 
     private boolean usedSinceIdleCheck;
+    private boolean inSync;
+    private boolean knownCurrent;
 
     /** Returns false if it is in that queue already. */
     public final boolean enter(Queue queue) {
         int before = queues;
-        queues |= queue.bit;
+        queues = (byte) (queues | queue.bit);
         return queues != before;
     }
 
     public final void leave(Queue queue) {
         Invariants.check(isIn(queue), "a replica leaves only a queue that it is in");
-        queues &= ~queue.bit;
+        queues = (byte) (queues & ~queue.bit);
     }
 
     public final boolean isIn(Queue queue) {
         return (queues & queue.bit) != 0;
+    }
+
+    /** Takes what the metadata says; returns whether the replica has left the ISR. */
+    protected final boolean updateInSync(boolean inIsr) {
+        boolean left = inSync && !inIsr;
+        inSync = inIsr;
+        return left;
+    }
+
+    public final boolean isInSync() {
+        return inSync;
+    }
+
+    /** Whether the log may be an outdated copy. It cannot once it was empty or in sync when its leader responded, which is when to call this. */
+    public final boolean mayBeOutdated(boolean isEmpty) {
+        knownCurrent |= inSync || isEmpty;
+        return !knownCurrent;
     }
 
     protected final boolean hasOpenFiles() {
